@@ -25,7 +25,7 @@ const mayImport = {
     // It repeats its work, and tells its news, as a terminal does.
     'electron/replica/told-state.ts',
     'electron/terminal/clock.ts',
-    'electron/terminal/duty.ts',
+    'electron/terminal/background-job.ts',
   ],
   'electron/terminal': [
     'electron/cluster',

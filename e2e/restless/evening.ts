@@ -1,7 +1,7 @@
 import { seededRandom } from '../../electron/services/demonstration/house/random'
 import type { Fault } from './faults'
 import { drawWalk } from './habits'
-import { prepareVenue, type VenueOptions } from './house'
+import { prepareVenue, type VenueOptions } from './venue'
 import { inWords, type Press } from './press'
 import { shorten } from './shorten'
 import type { Broken } from './walk'

@@ -34,8 +34,8 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /nobody said yes/,
     near: 'F8',
     edits: [
-      { file: 'shared/users/yes.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
-      { file: 'shared/users/yes.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
+      { file: 'shared/users/approvals.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
+      { file: 'shared/users/approvals.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
     ],
   },
   'same-key-again': {

@@ -8,7 +8,7 @@ import { connect } from '../cluster/connection'
 import { obtainEtcd, startLocalCluster } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
 import { startApp } from '../testing/app'
-import { openSmallVenue } from '../testing/house'
+import { openSmallVenue } from '../testing/venue'
 import { quietLog as log } from '../testing/log'
 import { cash, newSale, seats } from '../testing/terminal'
 

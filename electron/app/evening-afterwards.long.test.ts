@@ -12,7 +12,7 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../testing/restoring-house'
+} from '../testing/restoring-venue'
 import { cash, newSale } from '../testing/terminal'
 import { told } from '../testing/told'
 

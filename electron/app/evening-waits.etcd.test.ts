@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { usualHoldRules } from '#shared/holds/rules'
-import { startDrawerVenue } from '../testing/drawer-house'
+import { startDrawerVenue } from '../testing/drawer-venue'
 import { enrolOlderTill } from '../testing/older-till'
-import { openPackage } from '../testing/season-house'
+import { openPackage } from '../testing/season-venue'
 import { cash, newSale } from '../testing/terminal'
 
 it('keeps back what an older till would misread, until the house is switched on', async () => {

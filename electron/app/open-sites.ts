@@ -1,4 +1,4 @@
-import type { ServerSettings } from '#shared/api/house-server'
+import type { ServerSettings } from '#shared/api/venue-server'
 import type { Services } from '../capabilities'
 import type { Site } from '../services/api/server'
 import type { AppOptions } from './options'

@@ -5,7 +5,7 @@ import { createRouterClient } from '@orpc/server'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import { closeWith, openShift } from '../testing/drawer-house'
+import { closeWith, openShift } from '../testing/drawer-venue'
 import { quietLog as log } from '../testing/log'
 import { createApp } from '.'
 

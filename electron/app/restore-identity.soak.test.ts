@@ -12,12 +12,12 @@ import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
 import { lastTillFolder } from '../data-folder'
 import { keyspace, defaultNamespace as namespace, restoreEpochKey } from '../keyspace'
-import { closeWith, openShift } from '../testing/drawer-house'
-import { openSmallVenue } from '../testing/house'
+import { closeWith, openShift } from '../testing/drawer-venue'
+import { openSmallVenue } from '../testing/venue'
 import { type LaunchedApp, launchApp } from '../testing/launched-app'
 import { quietLog as log } from '../testing/log'
 import { sellSeat, step } from '../testing/restored-trade'
-import { untilRecovered } from '../testing/restoring-house'
+import { untilRecovered } from '../testing/restoring-venue'
 
 vi.setConfig({ testTimeout: 300_000 })
 

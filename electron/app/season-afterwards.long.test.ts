@@ -3,8 +3,8 @@ import { newId } from '#shared/base/ids'
 import type { Entry } from '#shared/imports/entries'
 import { bringInParts } from '#shared/imports/in-parts'
 import { booksOf, step } from '../testing/restored-trade'
-import { dayMs, missingAt, startRestoringVenue, untilRecovered } from '../testing/restoring-house'
-import { datesOf, holdSingle, openDates, openPackage } from '../testing/season-house'
+import { dayMs, missingAt, startRestoringVenue, untilRecovered } from '../testing/restoring-venue'
+import { datesOf, holdSingle, openDates, openPackage } from '../testing/season-venue'
 import { cash } from '../testing/terminal'
 
 const [old, next] = [datesOf('old'), datesOf('next')]

@@ -9,7 +9,7 @@ import type { Running } from '../terminal/running'
 import { startCapabilities } from '../terminal/start'
 import { statesOf } from '../terminal/states'
 import { joinCluster, type TerminalOptions } from './join-cluster'
-import type { KeptOfflineServices } from './keep-outposts'
+import type { KeptOfflineServices } from './keep-offline-services'
 import { openSites } from './open-sites'
 import { moveIn, shareVenue } from './shared-home'
 

@@ -1,5 +1,5 @@
 import { newId } from '#shared/base/ids'
-import type { ComparedTerminals } from '#shared/cluster/proof-contract'
+import type { ComparedTerminals } from '#shared/cluster/integrity-check-contract'
 import { ClusterFailure, type Connection, needsMending } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, prefixEnd, type StoredShown } from '../keyspace'

@@ -6,7 +6,7 @@ import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type AuditPace, type AuditResult, auditKeyspace } from './audit-keyspace'
-import { readVenueInBackup, type VenueInBackup } from './house-marks'
+import { readVenueInBackup, type VenueInBackup } from './venue-marks'
 
 /** What is needed to try a backup out. */
 export interface BackupToCheck {

@@ -5,7 +5,7 @@ import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askProcess } from '../own-process/ask-process'
 import type { BackupToCheck } from './check-backup'
-import type { VenueInBackup } from './house-marks'
+import type { VenueInBackup } from './venue-marks'
 
 /** What was in a backup that could be restored; `violations` counts the rules' findings in it. */
 export interface CheckedBackup {

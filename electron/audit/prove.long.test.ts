@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { put } from '../cluster/txn'
 import { startCluster, type TestCluster } from '../testing/cluster'
 import { fillUp } from '../testing/full-store'
-import { openSmallVenue } from '../testing/house'
+import { openSmallVenue } from '../testing/venue'
 import { quietLog as log } from '../testing/log'
 import { prove } from './prove'
 

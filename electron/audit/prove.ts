@@ -2,7 +2,7 @@ import type {
   IntegrityCheckResult,
   IntegrityCheckTopic,
   IntegrityCheckViolation,
-} from '#shared/cluster/proof-contract'
+} from '#shared/cluster/integrity-check-contract'
 import { coded } from '#shared/languages/coded'
 import { fromTheNewest } from '../cluster/from-the-newest'
 import type { Connection } from '../cluster/model'

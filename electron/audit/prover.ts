@@ -2,7 +2,7 @@
  * Runs one proof in a separate process, because parsing and cross-checking hundreds of thousands of values would slow
  * down the counter. It reports its progress, then the result.
  */
-import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
 import type { ClusterAccess } from '../cluster/access/model'
 import { connect } from '../cluster/connection'
 import { log, workFor } from '../own-process/within'

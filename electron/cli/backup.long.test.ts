@@ -8,7 +8,7 @@ import { put, remove } from '../cluster/txn'
 import { claimDataFolder, fileSecrets, keptIn, writeAccess } from '../data-folder'
 import { encryptInto } from '../services/backups/stick/encrypted-file'
 import { fillUp } from '../testing/full-store'
-import { venueForEachTest } from '../testing/house-for-each-test'
+import { venueForEachTest } from '../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 import { answerOf, documentedKeys } from './testing'
 

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
 import { bookFiles, layouts, reportOf } from '#shared/reports/book-files'
 import { bookingsOf } from '#shared/reports/bookings'

@@ -24,7 +24,7 @@ import { defaultNamespace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { journaledCommand } from '../services/backups/recovery/of-commands'
 import { CommandFailure, type Invocation } from './command'
-import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './computers/with-keeper'
+import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './computers/with-node-agent'
 import { untilDemoLoaded } from './demo-wait'
 
 /** How long to wait for a starting application to publish its cluster's endpoints. */

@@ -1,6 +1,6 @@
 import { type ReportFilter, reportFilter } from '#shared/reports/contract'
 import type { Connection } from '../cluster/model'
-import { venueDays } from '../warehouse/house-days'
+import { venueDays } from '../warehouse/venue-days'
 import { CommandFailure, type Invocation } from './command'
 
 const dayMs = 86_400_000

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os'
 import { version } from '../../package.json'
 import type { Connection } from '../cluster/model'
-import { type Actor, type AuditLog, createAuditLog } from '../terminal/book'
+import { type Actor, type AuditLog, createAuditLog } from '../terminal/audit-log'
 import { systemClock } from '../terminal/clock'
 
 /** Commands have their own audit trail: the till may be running, and must be the only writer of the till's trail. */

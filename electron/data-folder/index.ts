@@ -15,7 +15,7 @@ export {
   writeAccess,
 } from './access-record'
 export { DataFolderFailure, dataFolderFailure, startFailure } from './failure'
-export { hadVenue } from './had-house'
+export { hadVenue } from './had-venue'
 export { keptIn } from './kept'
 export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
 export { putVenueAside } from './put-aside'

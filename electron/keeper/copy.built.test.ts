@@ -9,7 +9,7 @@ import { admin } from '../testing/computers/computer'
 import { mayMakeNetworks } from '../testing/computers/network'
 import { keysAt, lackedAt, openVenueAt, Site, untilCopy } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
-import { smallVenue } from '../testing/house'
+import { smallVenue } from '../testing/venue'
 
 const patiently = { timeout: 90_000 }
 

@@ -11,7 +11,7 @@ import {
   votersIn,
   withKeepsData,
   withStruck,
-} from './rules/roll'
+} from './rules/roster'
 import { nameIn } from './rules/view'
 import { isServing, leaderIn } from './rules/word'
 

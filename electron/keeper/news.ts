@@ -1,4 +1,4 @@
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 
 /** What a keeper tells the processes that follow it, at each change. */

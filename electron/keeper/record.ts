@@ -6,7 +6,7 @@ import { z } from 'zod'
 import type { KeyPair } from '../cluster/certificates'
 import { readJsonFile, writeJsonFile } from '../files/json-file'
 import { mkdir } from '../platform/file-system'
-import { roster } from './rules/roll'
+import { roster } from './rules/roster'
 import { reached } from './rules/word'
 
 /** `house.json`: what a computer remembers of its house. */

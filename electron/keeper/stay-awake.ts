@@ -1,7 +1,7 @@
 import { platform } from '../platform'
 import type { WakeLock } from '../platform/model'
 import type { Parts } from './parts'
-import { dataKeepersIn, idsIn, type Roster } from './rules/roll'
+import { dataKeepersIn, idsIn, type Roster } from './rules/roster'
 
 export const isDependedOn = (roster: Roster, id: string): boolean =>
   dataKeepersIn(roster).includes(id) && idsIn(roster).length > 1

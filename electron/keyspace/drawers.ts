@@ -10,7 +10,7 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { isPlainShare } from '#shared/drawers/terms'
 import { aggregate } from './aggregate'
 import { auditPart, chainHash } from './audit-chain'
-import { formatVersions } from './level'
+import { formatVersions } from './format-versions'
 
 const format = { since: '0.9.0' }
 

@@ -15,7 +15,7 @@ export {
   seriesKey,
   settlementKey,
 } from './drawers'
-export { planKey } from './house'
+export { planKey } from './venue'
 export {
   type Claim,
   type LentBlock,
@@ -36,7 +36,7 @@ export {
   prefixEnd,
   problemWith,
 } from './kinds'
-export { formatVersions, releaseFormatVersion } from './level'
+export { formatVersions, releaseFormatVersion } from './format-versions'
 export { type LogQuestion, logsSince } from './logs'
 export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
 export type { ClosedMonth } from './months'

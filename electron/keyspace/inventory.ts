@@ -18,7 +18,7 @@ import { entered } from '#shared/selling/baskets-contract'
 import { blockWhy } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
-import { formatVersions, risesWithVenue } from './level'
+import { formatVersions, risesWithVenue } from './format-versions'
 
 /** Digits of a slot in its key, so that keys sort as numbers do. */
 const slotDigits = 6

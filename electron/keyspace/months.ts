@@ -5,7 +5,7 @@ import { instant } from '#shared/events/event'
 import { month } from '#shared/reports/months'
 import { value } from '#shared/reports/value'
 import { aggregate } from './aggregate'
-import { formatVersions } from './level'
+import { formatVersions } from './format-versions'
 
 const book = z.looseObject({
   report: z.enum(['bookings', 'journal']),

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { serverSettings } from '#shared/api/house-server'
+import { serverSettings } from '#shared/api/venue-server'
 import { backupFolder } from '#shared/backups/backups'
 import { lostSale } from '#shared/backups/lost-sale'
 import { id, nameId } from '#shared/base/ids'
@@ -13,7 +13,7 @@ import { systemPrinterSettings } from '#shared/paper/system-printer'
 import { summaryFolder } from '#shared/reports/summaries'
 import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
-import { risesWithVenue } from './level'
+import { risesWithVenue } from './format-versions'
 
 /**
  * A till that was once enrolled; its id is never given again. `folder` tells a cloned data folder from the real one.

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id, nameId } from '#shared/base/ids'
 import { instant } from '#shared/events/event'
-import { callOutcome, wished } from '#shared/waiting/wish'
+import { callOutcome, wished } from '#shared/waiting/entry'
 import { aggregate } from './aggregate'
 
 /** A customer on a performance's waiting list. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { hallTicket, openHall } from '../testing/hall'
-import { venueForEachTest } from '../testing/house-for-each-test'
+import { venueForEachTest } from '../testing/venue-for-each-test'
 import { newSale } from '../testing/terminal'
 import { eventRow } from './views'
 

@@ -1,6 +1,6 @@
 import type { Event } from '#shared/events/event'
 import { type EventPlace, placeOf } from '#shared/events/place'
-import { settingOf } from './house-settings'
+import { settingOf } from './venue-settings'
 import type { ReplicaState } from './state'
 import { venueOf } from './views'
 

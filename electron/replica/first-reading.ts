@@ -1,6 +1,6 @@
 import type { Part } from '../cluster/watch'
 import { allKinds, keyspace } from '../keyspace'
-import { settingOf } from './house-settings'
+import { settingOf } from './venue-settings'
 import { shelvedIn, shelvedKinds } from './shelf'
 import type { ReplicaState } from './state'
 

@@ -6,7 +6,7 @@ import type { Log } from '../logging/log'
 import { keepBasketEnds } from './basket-ends'
 import { Feed } from './feed'
 import { readFirst, readNext } from './first-reading'
-import { beginLoading, inventoryOf } from './kept-houses'
+import { beginLoading, inventoryOf } from './inventories'
 import { createOpening } from './opening'
 import { apply } from './projections'
 import { createEventSearch, type EventQuery } from './search'
@@ -26,7 +26,7 @@ export {
   venueCharges,
   venueCurrency,
   venueFormatVersion,
-} from './house-settings'
+} from './venue-settings'
 export { codeKeysOf, locksIn } from './locks'
 export { conflictsIn, lostSalesIn, missingSalesIn, restoreEpochIn } from './missing-sales'
 export { notOffered } from './not-offered'

@@ -3,7 +3,7 @@ import { givenUpAmong } from '#shared/backups/given-up'
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
 import { keyspace, type RestoreEpoch, restoreEpochKey } from '../keyspace'
-import { settingOf } from './house-settings'
+import { settingOf } from './venue-settings'
 import { isShown, locksIn } from './locks'
 import { keptOf, type ReplicaState } from './state'
 

@@ -18,7 +18,7 @@ import {
 } from '../keyspace'
 import { noteBasketEnd, noteMovedFrom } from './basket-ends'
 import { noteClaim, noteOrder } from './ends'
-import { areaOf, forgetAreaWhenEmpty, forgetWhenEmpty, inventoryOf } from './kept-houses'
+import { areaOf, forgetAreaWhenEmpty, forgetWhenEmpty, inventoryOf } from './inventories'
 import { growTo, setSlot } from './packed-claims'
 import { planOf, sectionOf } from './seating'
 import type { ReplicaState, Touched } from './state'

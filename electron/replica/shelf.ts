@@ -1,6 +1,6 @@
 import { type Event, isListed } from '#shared/events/event'
 import { keyspace } from '../keyspace'
-import { settingOf } from './house-settings'
+import { settingOf } from './venue-settings'
 import type { ReplicaState } from './state'
 
 /** What `config:shelf` says. docs/internals/cluster.md explains it. */

@@ -1,7 +1,7 @@
 import type { Place } from '#shared/orders/order'
 import { slotState } from '#shared/selling/occupancy'
 import { claimKey, type LentBlock } from '../keyspace'
-import { areaOf, forgetAreaWhenEmpty } from './kept-houses'
+import { areaOf, forgetAreaWhenEmpty } from './inventories'
 import { setSlot, stateOf } from './packed-claims'
 import type { ReplicaState, Versioned } from './state'
 

@@ -3,7 +3,7 @@ import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/ev
 import { lowestFullMinor } from '#shared/events/outsider-prices'
 import type { Venue } from '#shared/halls/venue'
 import { isOnlyAccessLeft } from './access-left'
-import { settingOf } from './house-settings'
+import { settingOf } from './venue-settings'
 import { notOffered } from './not-offered'
 import { holderOf } from './packed-claims'
 import { planOf, stagesOf } from './seating'

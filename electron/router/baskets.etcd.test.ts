@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { startApp, type TestApp } from '../testing/app'
-import { openSmallVenue } from '../testing/house'
+import { openSmallVenue } from '../testing/venue'
 import { cash, newSale, seats } from '../testing/terminal'
 import { workerCluster } from '../testing/worker-cluster'
 

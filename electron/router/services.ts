@@ -1,4 +1,4 @@
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
 import type { Prepared } from '#shared/training/contract'
 import type { Sheet } from '#shared/training/sheet'

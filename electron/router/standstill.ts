@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
 import { isDown } from '#shared/packs/pack'
 import { requireNodeAgent } from '../keeper'

@@ -3,7 +3,7 @@ import type { Input } from '#shared/contract/service'
 import { put, unchanged } from '../cluster/txn'
 import { keyspace, prefixEnd, type RestoreEpoch, type StoredTerminal } from '../keyspace'
 import { restoreEpochIn } from '../replica'
-import type { Actor } from './book'
+import type { Actor } from './audit-log'
 import { editTill } from './till-record'
 import type { Uses } from './uses'
 

@@ -1,4 +1,4 @@
-import type { BackgroundJob } from './duty'
+import type { BackgroundJob } from './background-job'
 import type { Patience } from './patience'
 import type { Running } from './running'
 import type { TerminalParts } from './uses'

@@ -5,7 +5,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { englishOf } from '#shared/languages/coded'
 import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
 import { put, remove, unchanged } from '../cluster/txn'
-import type { Actor, AuditLog } from './book'
+import type { Actor, AuditLog } from './audit-log'
 
 export interface EditOptions {
   connection: Connection

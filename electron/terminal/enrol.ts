@@ -12,7 +12,7 @@ import {
   type StoredTerminal,
 } from '../keyspace'
 import { type Clock, instantOf } from './clock'
-import { readFormatVersion } from './house-level'
+import { readFormatVersion } from './format-version'
 import type { Kept } from './kept'
 import { isUnanswered } from './refusing'
 import type { Uses } from './uses'

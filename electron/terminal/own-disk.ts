@@ -4,7 +4,7 @@ import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { Log } from '../logging/log'
 import { open, rm } from '../platform/file-system'
 import { systemClock } from './clock'
-import { type BackgroundJob, backgroundJob } from './duty'
+import { type BackgroundJob, backgroundJob } from './background-job'
 
 /** As much as a large sale writes. Random, because a file system may store zeros in no space at all. */
 const trial = randomBytes(16_384)

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { ClusterFailure } from '../cluster/model'
 import { keptIn } from '../data-folder'
 import { quietLog as log } from '../testing/log'
-import type { AuditLog, Entry } from './book'
+import type { AuditLog, Entry } from './audit-log'
 import { recordLater, recordWhatWaits } from './record-later'
 
 const entry = { actor: 'ines', action: 'cluster-make-room', subject: 'terminal:T01' } as Entry

@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { untilAnswered } from '../cluster/until-answered'
-import type { Entry } from './book'
+import type { Entry } from './audit-log'
 import type { KeptEach } from './kept'
 import type { Uses } from './uses'
 

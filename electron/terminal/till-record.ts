@@ -1,5 +1,5 @@
 import { keyspace, type StoredTerminal } from '../keyspace'
-import type { Actor } from './book'
+import type { Actor } from './audit-log'
 import { type Change, type EditOptions, editRecord, found } from './edit-record'
 
 /** Edits the permanent record of a till. @throws Refusal `NOT_FOUND`, and as `editRecord` does */

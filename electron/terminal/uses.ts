@@ -1,7 +1,7 @@
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import type { Replica } from '../replica'
-import type { AuditLog } from './book'
+import type { AuditLog } from './audit-log'
 import type { Clock } from './clock'
 
 /** What an enrolled terminal hands to its services. */

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { ApiOrder } from '#shared/api/http/order'
 import { newId } from '#shared/base/ids'
-import { makeKey, newEvent, programAt } from './api-house'
+import { makeKey, newEvent, programAt } from './api-venue'
 import type { ApiTill } from './api-tills'
 import { inDays } from './performances'
 

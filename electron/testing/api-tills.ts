@@ -4,9 +4,9 @@ import type { TerminalClient } from '#shared/contract/index'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
-import { serveApi } from './api-house'
+import { serveApi } from './api-venue'
 import { startApp, type TestApp } from './app'
-import { openSmallVenue } from './house'
+import { openSmallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
 
 const chief = { username: 'ines', password: 'lighthouse-7' }

@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { NewCustomer } from '#shared/customers/contract'
-import { smallVenue } from './house'
+import { smallVenue } from './venue'
 import { cash, newSale, seats, standing, type TestTerminal } from './terminal'
 
 /** Makes a customer at a till. @returns the username */

@@ -15,7 +15,7 @@ import { type Clock, systemClock } from '../terminal/clock'
 import { startApp } from './app'
 import { type FakeCardTerminal, startFakeCardTerminal } from './fake-card-terminal'
 import { type FakePrinter, startFakePrinter } from './fake-printer'
-import { openSmallVenue } from './house'
+import { openSmallVenue } from './venue'
 import { admin } from './printing-till'
 import { workerCluster } from './worker-cluster'
 

@@ -8,7 +8,7 @@ import { keyspace } from '../keyspace'
 import { readEvent } from '../services/cancelling/parts'
 import { readOrder } from '../services/orders'
 import { type HallPlan, hallTicket, openHall } from './hall'
-import { venueForEachTest } from './house-for-each-test'
+import { venueForEachTest } from './venue-for-each-test'
 import { cash, newSale, type TestTerminal } from './terminal'
 
 export const [eventId, toEventId] = ['friday', 'saturday']

@@ -7,7 +7,7 @@ import { verifyTicket } from '../services/codes/tickets/signature'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
 import { type FakePrinter, type Make, type Sheet, startFakePrinter } from './fake-printer'
-import { openSmallVenue, smallVenue } from './house'
+import { openSmallVenue, smallVenue } from './venue'
 import { cash, newSale, seats } from './terminal'
 import { workerCluster } from './worker-cluster'
 

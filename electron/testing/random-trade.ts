@@ -11,7 +11,7 @@ import {
 } from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
-import { formatVersions } from '../keyspace/level'
+import { formatVersions } from '../keyspace/format-versions'
 import type { Random } from '../services/demonstration/house/random'
 import type { Tender } from '../services/selling/changes'
 import { placeOf } from '../services/selling/changes/refunds'

@@ -2,8 +2,8 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import { smallVenue } from './house'
-import type { RestoringTill, RestoringVenue } from './restoring-house'
+import { smallVenue } from './venue'
+import type { RestoringTill, RestoringVenue } from './restoring-venue'
 import { cash, newSale, seats } from './terminal'
 
 type More<Name extends 'commit' | 'reserve'> = Partial<Parameters<TerminalClient['selling'][Name]>[0]>

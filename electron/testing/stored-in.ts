@@ -1,6 +1,6 @@
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
-import type { VenueOfTest } from './house-for-each-test'
+import type { VenueOfTest } from './venue-for-each-test'
 
 /** Reads a test's seats, and writes and reads its gift cards, past the terminals. */
 export const storedIn = (venue: VenueOfTest) => ({

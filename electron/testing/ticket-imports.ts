@@ -6,7 +6,7 @@ import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { type Importing, startImporting } from './importing'
 import { quietLog } from './log'
-import { openDates } from './season-house'
+import { openDates } from './season-venue'
 
 const dates = ['play', 'gala', 'next-1', 'next-2']
 const dayMs = 86_400_000

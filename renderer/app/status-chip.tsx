@@ -1,6 +1,6 @@
 import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
-import { lacksThirdVoter } from '#shared/computers/house'
+import { lacksThirdVoter } from '#shared/computers/topology'
 import { mayCall } from '#shared/users/roles'
 import { warningsOf } from '../features/cluster/alerts/warnings'
 import { holdersOf } from '../features/computers/holders'

@@ -1,7 +1,7 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
-import { leader, topologyOf } from '../features/computers/example-houses'
+import { leader, topologyOf } from '../features/computers/example-topologies'
 import { doorAnswers } from '../features/door/example-answers'
 import { houseSeatsAnswers } from '../features/holds/examples'
 import { packAnswers } from '../features/packs/examples'

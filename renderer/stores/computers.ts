@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 

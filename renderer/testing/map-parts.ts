@@ -2,7 +2,7 @@ import type { Inventory } from '#shared/events/contract'
 import { gridIndexOf } from '../seat-map/grid-index'
 import { createBoard } from '../seat-map/occupancy/board'
 import { planOfInventory } from '../seat-plan/plan'
-import { withInventoryChange } from '../stores/house-change'
+import { withInventoryChange } from '../stores/inventory-change'
 
 /** Timings, in milliseconds, of map operations too short for a trace. Each runs in isolation in the page. */
 export interface MapParts {

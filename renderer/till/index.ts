@@ -22,7 +22,7 @@ import { createPrompts } from './prompts'
 import { type Bill, billOf, type Pricing } from './rules/bill'
 import { exchangeBill } from './rules/exchange-bill'
 import { noticeOf } from './rules/notices'
-import { shownInventory } from './shown-house'
+import { shownInventory } from './shown-inventory'
 import type { TillMemory } from './till-store'
 import { createTillStore } from './till-store'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Button } from './button'
-import { ConfirmPrompt } from './doubt'
+import { ConfirmPrompt } from './confirm-prompt'
 import { basketText, counterText } from './text'
 import type { failureSentence } from './text/failures'
 

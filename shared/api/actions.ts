@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { named, number, text } from '../base/action-fields'
-import { serverSettings } from './house-server'
+import { serverSettings } from './venue-server'
 
 export const apiActions = {
   'server-set': z.object({ settings: serverSettings.nullable() }),

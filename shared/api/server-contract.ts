@@ -4,7 +4,7 @@ import { id } from '../base/ids'
 import { typedPath } from '../base/paths'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { serverSettings } from './house-server'
+import { serverSettings } from './venue-server'
 
 /** Why the server does not listen: its port is taken or not allowed, its PEM files are unusable, or something else. */
 const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])

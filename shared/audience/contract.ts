@@ -1,7 +1,7 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { mailedCode } from '../accounts/code'
-import { venueLanguages } from '../base/house-languages'
+import { venueLanguages } from '../base/venue-languages'
 import { id } from '../base/ids'
 import { language } from '../base/language'
 import { mailAddress } from '../base/mail-address'
@@ -16,7 +16,7 @@ import { orderState } from '../orders/order-states'
 import { charges } from '../selling/charges'
 import { wanted } from '../selling/contract'
 import { newPassword, presentPassword } from '../users/session-contract'
-import { wished } from '../waiting/wish'
+import { wished } from '../waiting/entry'
 import { audienceRules } from './audience'
 
 const welcome = z.object({

@@ -7,7 +7,7 @@ import { refusing } from '../contract/refusals'
 import { charges } from '../selling/charges'
 import { connectionProblem } from '../tills/connection-test'
 import { role } from '../users/roles'
-import { venueLanguages } from './house-languages'
+import { venueLanguages } from './venue-languages'
 import { message } from './message'
 import { operatingSystem } from './paths'
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { savedPacksContract } from '../packs/contract'
-import { topology } from './house'
+import { topology } from './topology'
 
 const id = z.string().max(100)
 const done = z.looseObject({})

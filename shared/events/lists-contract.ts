@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { listChange, listEntry, listedNames, listNames } from './house-lists'
+import { listChange, listEntry, listedNames, listNames } from './venue-lists'
 
 /** `events`: how many events that are not over use the entry. `address`: what guests are told of a location. */
 const usedEntry = listEntry.extend({ events: z.number(), address: z.string().optional() }).loose()

@@ -1,4 +1,4 @@
-import { isComp } from '../users/yes'
+import { isComp } from '../users/approvals'
 import type { Price, TicketType } from './event'
 import { isForOne, isPaidByOne } from './price-terms'
 

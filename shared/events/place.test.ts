@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { changedList, type ListEntry } from './house-lists'
+import { changedList, type ListEntry } from './venue-lists'
 import { placeOf } from './place'
 
 const venue = { name: 'The Mill', address: '1 Quay', city: 'Cork', timeZone: 'Europe/Dublin' }

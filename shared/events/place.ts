@@ -1,7 +1,7 @@
 import { venueAddress } from '../base/postal-address'
 import type { Venue } from '../halls/venue'
 import type { Event } from './event'
-import { isSameName, type ListEntry, type PostalAddress } from './house-lists'
+import { isSameName, type ListEntry, type PostalAddress } from './venue-lists'
 
 /** Where a guest has to go. */
 export interface EventPlace {

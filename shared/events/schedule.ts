@@ -1,4 +1,4 @@
-import { isSameName } from './house-lists'
+import { isSameName } from './venue-lists'
 
 /** How many dates one pattern may make. */
 export const performancesAtMost = 400

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { houseSeatsText } from '../languages/de/holds'
+import { houseSeatsText } from '../languages/de/house-seats'
 import { usualHoldRules } from './rules'
 import { typedKind } from './typed-kind'
 

@@ -5,7 +5,7 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { type Entry, entriesShape, kinds } from './entries'
 import { type Fate, fateTraits } from './fates'
-import { venueTerms } from './house-terms'
+import { venueTerms } from './venue-terms'
 import { staying } from './staying'
 import { shopContract, shopRecord } from './ticketcd'
 

@@ -8,7 +8,7 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { collectTender, refundMethod, tender } from '../selling/tender'
 import { approval } from '../users/approvals-contract'
-import type { StepName } from '../users/yes'
+import type { StepName } from '../users/approvals'
 import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
 import { order } from './order'
 
@@ -20,7 +20,7 @@ const reason = z.string().trim().min(1).max(300).optional()
 
 /**
  * A step on an order. The page generates `operationId` when the step begins; resending it retries the same step.
- * `approval` is a supervisor's approval `about` the order, if the cashier needs one (see shared/users/yes.ts).
+ * `approval` is a supervisor's approval `about` the order, if the cashier needs one (see shared/users/approvals.ts).
  */
 const step = z.strictObject({ orderId: id, operationId: id, approval: approval.optional() })
 

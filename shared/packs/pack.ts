@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 import type { TerminalStatus } from '../base/system-contract'
-import type { Topology } from '../computers/house'
+import type { Topology } from '../computers/topology'
 
 export const packRules = z.strictObject({
   /** How long before a start the tills save its pack. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { instant } from '../events/event'
-import { callOutcome } from '../waiting/wish'
+import { callOutcome } from '../waiting/entry'
 
 const deed = z.looseObject({ at: instant, byName: z.string() })
 

@@ -1,4 +1,4 @@
-import { isSameName } from '../events/house-lists'
+import { isSameName } from '../events/venue-lists'
 import type { TicketLine } from '../orders/order'
 import { sum } from '../orders/worth'
 import { usualSeatOf } from './card'

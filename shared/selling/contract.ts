@@ -10,7 +10,7 @@ import { invoiceTo } from '../orders/invoices'
 import { order, ticketLine } from '../orders/order'
 import { approval } from '../users/approvals-contract'
 import { collector } from './collector'
-import { saleSummary } from './deal'
+import { saleSummary } from './sale-summary'
 import { tender } from './tender'
 import { wantedBest } from './wanted-best'
 

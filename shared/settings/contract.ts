@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { usualDayStart } from '../base/business-day'
-import { venueLanguages } from '../base/house-languages'
+import { venueLanguages } from '../base/venue-languages'
 import { id } from '../base/ids'
 import { isTimeZone } from '../base/local-time'
 import { currency, priceMinor } from '../base/money'

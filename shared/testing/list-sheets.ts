@@ -4,7 +4,7 @@ import { kindOf, matchOf } from '../imports/file/columns'
 import type { Answers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { understand } from '../imports/file/understand'
-import type { VenueTerms } from '../imports/house-terms'
+import type { VenueTerms } from '../imports/venue-terms'
 
 export const plan = { hallId: 'main', layoutId: 'usual', version: 2 }
 export const venue: VenueTerms = {

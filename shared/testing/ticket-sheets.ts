@@ -5,7 +5,7 @@ import type { Answers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { placeText } from '../imports/file/tickets/names'
 import { understand } from '../imports/file/understand'
-import type { VenueTerms } from '../imports/house-terms'
+import type { VenueTerms } from '../imports/venue-terms'
 
 export const rowsOf = (labels: string[]) =>
   labels.map((label, y) => ({

@@ -3,7 +3,7 @@ import { linesOf } from '../imports/file/as-read'
 import { kindOf, matchOf } from '../imports/file/columns'
 import { openTable } from '../imports/file/table'
 import { understand } from '../imports/file/understand'
-import type { VenueTerms } from '../imports/house-terms'
+import type { VenueTerms } from '../imports/venue-terms'
 import { importsText } from '../languages/en/imports'
 import { rowsOf, venue as smallVenue } from './ticket-sheets'
 

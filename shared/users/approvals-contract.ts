@@ -4,7 +4,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { pin } from './pin'
 import { presentPassword } from './session-contract'
-import { stepNames, stepsAlone } from './yes'
+import { stepNames, stepsAlone } from './approvals'
 
 /** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
 export const approval = z.string().min(1).max(80)

@@ -6,7 +6,7 @@ import { refusing } from '../contract/refusals'
 import { phoneNumber } from '../customers/phone-number'
 import { instant } from '../events/event'
 import { approval } from '../users/approvals-contract'
-import { callOutcome, offerMinutes, wished } from './wish'
+import { callOutcome, offerMinutes, wished } from './entry'
 
 /** An offer is `to-call` until the mail server has taken its e-mail, or a cashier has noted a call. */
 const status = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])

@@ -1,15 +1,15 @@
 import { join } from 'node:path'
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { keptIn, lastTillFolder, readAccess } from '../../data-folder'
 import { type NodeAgent, refused } from '../../keeper'
 import { keyspace } from '../../keyspace'
-import { type Tills, topologyOf } from '../../services/computers/house'
+import { type Tills, topologyOf } from '../../services/computers/topology'
 import { withCluster } from '../cluster-access'
 import { type Command, CommandFailure, type Invocation } from '../command'
 import { commandActor, commandAuditLog, trailId } from '../trail'
 import { ownFolder } from './own-folder'
-import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-keeper'
+import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-node-agent'
 
 /** Enough to copy some gigabytes twice. */
 const changesWithinMs = 10 * 60_000

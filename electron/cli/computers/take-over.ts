@@ -3,7 +3,7 @@ import { systemClock } from '../../terminal/clock'
 import type { Command } from '../command'
 import { commandActor } from '../trail'
 import { ownFolder } from './own-folder'
-import { hasStarted, topologyWhen, withNodeAgent } from './with-keeper'
+import { hasStarted, topologyWhen, withNodeAgent } from './with-node-agent'
 
 export const takeOverCommand: Command = {
   usage: '',

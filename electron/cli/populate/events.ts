@@ -4,7 +4,7 @@ import { seatLabel } from '#shared/halls/place-label'
 import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
 import type { Random } from '../../services/demonstration/house/random'
-import type { PopulatedVenue } from './houses'
+import type { PopulatedVenue } from './venues'
 import type { Settings } from './settings'
 
 /** A ticket type and its places, in the order in which they are sold. */

@@ -5,7 +5,7 @@ import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { Setting } from '../../keyspace/config'
 import { priceTypes } from './events'
-import type { PopulatedVenue } from './houses'
+import type { PopulatedVenue } from './venues'
 import type { Settings } from './settings'
 
 const { config } = keyspace

@@ -4,7 +4,7 @@ import { type Random, seededRandom } from '../../services/demonstration/house/ra
 import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import { drawEvent, type EventOnSale, eventEntries } from './events'
 import { followerEntries } from './followers'
-import { createVenues, type PopulatedVenue, venueEntries } from './houses'
+import { createVenues, type PopulatedVenue, venueEntries } from './venues'
 import { createPeople } from './people'
 import { chooseEvent, drawPurchase } from './purchases'
 import type { Settings } from './settings'

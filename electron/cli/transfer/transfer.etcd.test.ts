@@ -7,7 +7,7 @@ import { csvOf } from '#shared/halls/files/own/write-csv'
 import { savePlan } from '#shared/halls/save-plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../testing/halls'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { answerOf } from '../testing'
 
 const venue = venueForEachTest()

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { createApp } from '../../app'
 import { defaultCacheDir } from '../../data-folder'
 import { programsIn } from '../../keeper/node/program'
-import type { Roster } from '../../keeper/rules/roll'
+import type { Roster } from '../../keeper/rules/roster'
 import { quietLog as log } from '../../testing/log'
 import { eventually } from '../../testing/patience'
 import { restoreMembers } from '../backup/restore-members'

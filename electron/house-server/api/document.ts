@@ -1,7 +1,7 @@
 import { STATUS_CODES } from 'node:http'
 import { type OpenAPI, OpenAPIGenerator } from '@orpc/openapi'
 import { ZodToJsonSchemaConverter } from '@orpc/zod/zod4'
-import { apiPrefix } from '#shared/api/house-server'
+import { apiPrefix } from '#shared/api/venue-server'
 import {
   codesOfReading,
   codesOfWriting,

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { TLSSocket } from 'node:tls'
-import { apiPrefix } from '#shared/api/house-server'
+import { apiPrefix } from '#shared/api/venue-server'
 import type { Services } from '../../capabilities'
 import type { Log } from '../../logging/log'
 import { createApiRouter } from '../../router/api'

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { ApiOrder } from '#shared/api/http/order'
-import { makeKey, programAt } from '../../testing/api-house'
+import { makeKey, programAt } from '../../testing/api-venue'
 import { openShop, paid } from '../../testing/api-shop'
 import { apiVenue } from '../../testing/api-tills'
 

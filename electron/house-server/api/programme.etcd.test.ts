@@ -2,9 +2,9 @@ import ICAL from 'ical.js'
 import { beforeAll, expect, it } from 'vitest'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { makeKey, newEvent, programAt } from '../../testing/api-house'
+import { makeKey, newEvent, programAt } from '../../testing/api-venue'
 import { apiVenue } from '../../testing/api-tills'
-import { changeTicketType } from '../../testing/house'
+import { changeTicketType } from '../../testing/venue'
 
 const venue = apiVenue()
 let shop: ReturnType<typeof programAt>

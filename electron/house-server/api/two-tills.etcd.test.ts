@@ -8,7 +8,7 @@ import { newId } from '#shared/base/ids'
 import { makeAuthority, makeNodeCertificate } from '../../cluster/certificates'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { makeKey, programAt, subscribe } from '../../testing/api-house'
+import { makeKey, programAt, subscribe } from '../../testing/api-venue'
 import { type ApiTill, apiVenue } from '../../testing/api-tills'
 
 const venue = apiVenue()

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { drawPorts } from '../../cluster/local'
 import { readOrDrawCluster } from '../../cluster/local/cluster-file'
 import { identityIn, writeRecord } from '../record'
-import { type Entry, generationOf, type Roster } from '../rules/roll'
+import { type Entry, generationOf, type Roster } from '../rules/roster'
 import { type Joined, joinedIn } from './join'
 
 /** Writes the first roll of a house whose embedded cluster has one node. That node keeps its ports and its data. */

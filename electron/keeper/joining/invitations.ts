@@ -6,7 +6,7 @@ import { isAtLeast } from '../../cluster/local/obtain/versions'
 import type { Opening } from '../network/door'
 import { commonEtcd } from '../node/program'
 import type { Parts } from '../parts'
-import { type Entry, entryOf, withKeepsData } from '../rules/roll'
+import { type Entry, entryOf, withKeepsData } from '../rules/roster'
 import type { Welcome } from './welcome'
 
 const wrongSecretsAtMost = 5

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
 import type { Invitation } from '#shared/tills/invitation-code'
 import type { EtcdBinary } from '../../cluster/local'
@@ -13,7 +13,7 @@ import { knock, type Opening } from '../network/door'
 import { programsIn } from '../node/program'
 import { identityIn, readRecord, writeRecord } from '../record'
 import { refused } from '../refuse'
-import { merged, type Roster, urlOf, votersIn } from '../rules/roll'
+import { merged, type Roster, urlOf, votersIn } from '../rules/roster'
 import { welcome } from './welcome'
 
 const answersWithinMs = 10_000

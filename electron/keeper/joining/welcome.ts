@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { roster } from '../rules/roll'
+import { roster } from '../rules/roster'
 
 /** The answer to a computer that shows a code. */
 export const welcome = z.discriminatedUnion('is', [

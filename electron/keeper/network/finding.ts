@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises'
 import type { Parts } from '../parts'
-import { entryOf, idsIn } from '../rules/roll'
+import { entryOf, idsIn } from '../rules/roster'
 import { openBeacon } from './beacon'
 import type { Links } from './links'
 

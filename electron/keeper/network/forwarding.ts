@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:net'
 import type { Parts } from '../parts'
-import { entryOf } from '../rules/roll'
+import { entryOf } from '../rules/roster'
 import type { Links } from './links'
 
 /**

@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net'
 import { z } from 'zod'
 import { linesOf, sendLine } from '../../own-process/lines'
 import type { Parts } from '../parts'
-import { entryOf } from '../rules/roll'
+import { entryOf } from '../rules/roster'
 import { type Word, word } from '../rules/word'
 import { knock, type Met, type Opening, type Run, type Way, way } from './door'
 

@@ -11,7 +11,7 @@ import { supervise } from '../../cluster/local/supervision'
 import { mkdir } from '../../platform/file-system'
 import { identifySelf } from '../../platform/processes'
 import type { Parts } from '../parts'
-import { entryOf, membersIn, type Roster } from '../rules/roll'
+import { entryOf, membersIn, type Roster } from '../rules/roster'
 import { nameIn } from '../rules/view'
 
 /** etcd's default, which holds on a Wi-Fi that loses packets. */

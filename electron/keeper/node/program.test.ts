@@ -12,7 +12,7 @@ import { keepInvitations } from '../joining/invitations'
 import { joinVenue } from '../joining/join'
 import { openDoor } from '../network/door'
 import { identityIn, remember } from '../record'
-import { entryOf, generationOf, type Roster } from '../rules/roll'
+import { entryOf, generationOf, type Roster } from '../rules/roster'
 import { commonEtcd, programsIn } from './program'
 
 // They start processes, and a machine may be busy.

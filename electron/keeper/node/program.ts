@@ -10,7 +10,7 @@ import { compareVersions, isAtLeast, minorOf } from '../../cluster/local/obtain/
 import { defaultCacheDir } from '../../data-folder'
 import { platform } from '../../platform'
 import { copyFile, mkdir, rename, rm } from '../../platform/file-system'
-import { dataKeepersIn, entryOf, type Roster } from '../rules/roll'
+import { dataKeepersIn, entryOf, type Roster } from '../rules/roster'
 
 const programName = platform.locations.programFile('etcd')
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Connection } from '../../cluster/model'
 import type { Parts } from '../parts'
 import { nextStep } from '../rules/next-step'
-import { memberOf, membersIn, merged, urlOf } from '../rules/roll'
+import { memberOf, membersIn, merged, urlOf } from '../rules/roster'
 import { nameIn } from '../rules/view'
 import type { OwnNode } from './own-node'
 

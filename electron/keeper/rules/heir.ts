@@ -1,4 +1,4 @@
-import { membersIn } from './roll'
+import { membersIn } from './roster'
 import { leaderIn, nodeOf, type Sight } from './word'
 
 /** The computer that leads, also where only another computer hears it. */

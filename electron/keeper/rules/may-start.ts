@@ -1,4 +1,4 @@
-import { idsIn, type Member, memberOf, votersIn } from './roll'
+import { idsIn, type Member, memberOf, votersIn } from './roster'
 import { isRunning, type Sight } from './word'
 
 /** A take-over while the computer was off is unlikely within these times. */

@@ -1,4 +1,4 @@
-import { dataKeepersIn, membersIn, votersIn } from './roll'
+import { dataKeepersIn, membersIn, votersIn } from './roster'
 import { isServing, nodeOf, type Sight } from './word'
 
 /** One change of the members. `wait`: a change is due, and this computer's node is not ready for it. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { NodeState } from '#shared/computers/house'
+import type { NodeState } from '#shared/computers/topology'
 import { commonEtcd } from '../node/program'
 import { isDependedOn } from '../stay-awake'
 import { heirIn } from './heir'
 import { isWhole, startsUnasked } from './may-start'
 import { nextStep } from './next-step'
-import { merged, type Roster, withKeepsData, withStruck } from './roll'
+import { merged, type Roster, withKeepsData, withStruck } from './roster'
 import type { Sight } from './word'
 
 const each = <T>(make: (rank: number) => T) =>

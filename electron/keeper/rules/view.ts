@@ -1,9 +1,9 @@
-import type { Stop, Topology, VenueComputer } from '#shared/computers/house'
+import type { Stop, Topology, VenueComputer } from '#shared/computers/topology'
 import { computerName } from '#shared/computers/name'
 import { heirIn } from './heir'
 import { silentMembers } from './may-start'
 import { nextStep } from './next-step'
-import { dataKeepersIn, entryOf, idsIn, majorityIn, memberOf, type Roster, votersIn } from './roll'
+import { dataKeepersIn, entryOf, idsIn, majorityIn, memberOf, type Roster, votersIn } from './roster'
 import { isServing, leaderIn, nodeOf, type Sight } from './word'
 
 /** Where and when this computer last heard another. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { nodeState } from '#shared/computers/house'
-import { memberOf, type Roster, roster } from './roll'
+import { nodeState } from '#shared/computers/topology'
+import { memberOf, type Roster, roster } from './roster'
 
 const nodeReport = z.looseObject({
   memberId: z.string(),

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Invocation } from '../../cli/command'
 import { sellStanding } from '../../testing/buying'
 import { startCluster } from '../../testing/cluster'
-import { openSmallVenue, smallVenue } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/venue'
 import { startTerminal } from '../../testing/terminal'
 import { nodesOf } from './flags'
 

@@ -9,7 +9,7 @@ import type { Invocation } from '../../cli/command'
 import { createImports } from '../../services/imports/lists/service'
 import { sellStanding } from '../../testing/buying'
 import { startCluster, type TestCluster } from '../../testing/cluster'
-import { openSmallVenue } from '../../testing/house'
+import { openSmallVenue } from '../../testing/venue'
 import { startTerminal } from '../../testing/terminal'
 import { nodesOf } from './flags'
 

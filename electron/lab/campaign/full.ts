@@ -1,7 +1,7 @@
 import { availableParallelism, cpus } from 'node:os'
 import type { Invocation } from '../../cli/command'
 import { countOf } from '../bench/flags'
-import { runChaosTest } from './campaign'
+import { runChaosTest } from './chaos'
 import { type Run, rowOf, tableHead, totalLines, totalOf } from './full-table'
 import { fullChaosTest, fullRun } from './profile'
 import { reportLines } from './report'

@@ -1,4 +1,4 @@
-import { runChaosTest } from './campaign'
+import { runChaosTest } from './chaos'
 import { mutants } from './mutants'
 import type { ChaosOptions } from './options'
 import type { ChaosResult } from './result'

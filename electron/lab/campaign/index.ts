@@ -1,7 +1,7 @@
 import { type Command, CommandFailure, type Invocation } from '../../cli/command'
 import { mayMakeNetworks } from '../../testing/computers/network'
 import { countOf } from '../bench/flags'
-import { runChaosTest } from './campaign'
+import { runChaosTest } from './chaos'
 import { runFull } from './full'
 import { controlRow, huntEach, huntRow } from './hunt'
 import { mutants } from './mutants'

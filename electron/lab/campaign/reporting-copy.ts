@@ -3,7 +3,7 @@ import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { keepReportingCopy, type ReportingCopy } from '../../testing/reporting-copy'
 import type { Violation } from './checker'
-import { venue } from './house'
+import { venue } from './venue'
 
 const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
 

@@ -2,7 +2,7 @@ import { afterAll, assert, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { allUnder } from '../../cluster/all-under'
 import { keyspace } from '../../keyspace'
-import { makeKey, programAt, serveApi } from '../../testing/api-house'
+import { makeKey, programAt, serveApi } from '../../testing/api-venue'
 import {
   chosen,
   type Foyer,
@@ -12,7 +12,7 @@ import {
   startFoyer,
   visitWhen,
 } from '../../testing/foyer'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { proofOf, withBusyMailServer } from '../../testing/mailed-codes'
 import { enrolOlderTill } from '../../testing/older-till'
 import { seats } from '../../testing/terminal'

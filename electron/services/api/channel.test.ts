@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { slotState } from '#shared/selling/occupancy'
 import type { Replica } from '../../replica'
-import { areaOf } from '../../replica/kept-houses'
+import { areaOf } from '../../replica/inventories'
 import { setSlot } from '../../replica/packed-claims'
 import { emptyState, nothingTouched } from '../../replica/state'
 import { seededRandom } from '../demonstration/house/random'

@@ -19,7 +19,7 @@ import {
   venueCharges,
   venueOf,
 } from '../../replica'
-import { venueClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/venue-clock'
 import type { Uses } from '../../terminal/uses'
 import type { Announced } from './feeds/structured-data'
 import { readPosition } from './order-lists'

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../keyspace'
-import type { AuditLog } from '../../terminal/book'
+import type { AuditLog } from '../../terminal/audit-log'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 

@@ -8,7 +8,7 @@ import { unpackPlan } from '#shared/halls/packed'
 import { keyspace } from '../../keyspace'
 import { chosen, type Foyer, firstOf, type Guest, refusalOf, startFoyer } from '../../testing/foyer'
 import { publishPlanAt } from '../../testing/halls'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { asProposed } from '../../testing/moving'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 

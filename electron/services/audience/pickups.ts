@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
 import { remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 
 const operationOf = ({ orderId }: Pick<Order, 'orderId'>) => `handed-out.${orderId}`

@@ -1,7 +1,7 @@
 import { windowSeller } from '#shared/audience/seller'
 import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/until-answered'
-import { venueClockMs } from '../../terminal/house-clock'
+import { venueClockMs } from '../../terminal/venue-clock'
 import { orderIn, orderKey, readOrder } from '../orders'
 import type { Unattended } from '../selling'
 import type { AudienceParts } from './parts'

@@ -1,5 +1,5 @@
 import { windowSeller } from '#shared/audience/seller'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
 import { settingOf } from '../../replica'
 import type { Uses } from '../../terminal/uses'

@@ -13,7 +13,7 @@ import { createServing } from './serving'
 import { shownBasket } from './shown'
 import type { Origin, Visit } from './visit'
 import { createVisits } from './visits'
-import { createWaitingList } from './wishes'
+import { createWaitingList } from './waiting-list'
 
 export { clearUp } from './pickup'
 export type { Origin } from './visit'

@@ -6,7 +6,7 @@ import { settleOwed } from '../../cluster/backup/replace-cluster'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, type StoredTerminal } from '../../keyspace'
-import type { AuditLog } from '../../terminal/book'
+import type { AuditLog } from '../../terminal/audit-log'
 
 const setting = keyspace.config.restored
 

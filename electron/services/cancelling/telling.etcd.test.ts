@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import { hallTicket, openHall } from '../../testing/hall'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { newsLetter } from '../notifications/letter'
 import { readEvent } from './parts'

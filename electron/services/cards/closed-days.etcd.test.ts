@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { drawersWhen, startDrawerVenue } from '../../testing/drawer-house'
+import { drawersWhen, startDrawerVenue } from '../../testing/drawer-venue'
 import { startFakeCardTerminal } from '../../testing/fake-card-terminal'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { newSale, seats } from '../../testing/terminal'
 
 it('books an end of day that is made the next morning to the evening whose payments it hands in', async () => {

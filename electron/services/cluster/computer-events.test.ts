@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Topology, VenueComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/topology'
 import { addsToComputers, ComputerChanges } from './computer-events'
 
 const venue = (

@@ -1,4 +1,4 @@
-import type { Topology, VenueComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/topology'
 import type { Happened } from './diary'
 
 type Trouble = 'node-silent' | 'drill' | 'node-failed'

@@ -1,7 +1,7 @@
 import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { BackupsState } from '#shared/backups/contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
-import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
 
 type Check = NonNullable<ClusterHealth['dataErrors']>
 

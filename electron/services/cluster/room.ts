@@ -1,6 +1,6 @@
 import type { HealthWatch, Node } from '../../cluster/health'
 import type { Connection } from '../../cluster/model'
-import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
 import type { Uses } from '../../terminal/uses'
 import { quotaAt } from './larger-quota'
 

@@ -2,9 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { formatVersions, keyspace, prefixEnd } from '../../keyspace'
 import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
-import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
-import { slowestClockMs } from '../../terminal/house-clock'
-import { reaches } from '../../terminal/house-level'
+import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
+import { slowestClockMs } from '../../terminal/venue-clock'
+import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 
 const dayMs = 86_400_000

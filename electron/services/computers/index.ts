@@ -1,7 +1,7 @@
 import { keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
-import { backgroundJob } from '../../terminal/duty'
+import { backgroundJob } from '../../terminal/background-job'
 import type { Routes } from '../../terminal/routes'
 import type { Invitations } from '../tills'
 import { rememberingManagers } from './managers'

@@ -1,5 +1,5 @@
 import { newId } from '#shared/base/ids'
-import type { VenueComputer } from '#shared/computers/house'
+import type { VenueComputer } from '#shared/computers/topology'
 import type { Action } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
 import { untilAnswered } from '../../cluster/until-answered'

@@ -1,7 +1,7 @@
 import type { Purpose } from '#shared/customers/profile'
 import type { Recipient } from '#shared/customers/records-contract'
 import { keyspace, type User } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { answerAmong, withEmail } from './merged-details'
 import type { Parts } from './options'
 

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { buyingAt, newCustomerAt } from '../../testing/buying'
-import { smallVenue } from '../../testing/house'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/venue'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import type { TestTerminal } from '../../testing/terminal'
 import type { Customers } from './service'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { booksOf, step } from '../../testing/restored-trade'
-import { startRestoringVenue } from '../../testing/restoring-house'
+import { startRestoringVenue } from '../../testing/restoring-venue'
 import { cash } from '../../testing/terminal'
 
 it('finds an order without tickets under its buyer, also after a void, and erases its note with her', async () => {

@@ -7,7 +7,7 @@ import type { BuyerName } from '#shared/orders/find-orders'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
-import type { Actor, Entry } from '../../terminal/book'
+import type { Actor, Entry } from '../../terminal/audit-log'
 import { type EditOptions, editTries, found } from '../../terminal/edit-record'
 import { withEmail } from './merged-details'
 

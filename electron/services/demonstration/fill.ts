@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { absent, put } from '../../cluster/txn'
 import { formatVersions, keyspace, releaseFormatVersion } from '../../keyspace'
 import { settingOf, venueFormatVersion } from '../../replica'
-import { raiseFor } from '../../terminal/raise-level'
+import { raiseFor } from '../../terminal/raise-format-version'
 import type { StatusBoard } from '../../terminal/status'
 import type { TerminalParts } from '../../terminal/uses'
 

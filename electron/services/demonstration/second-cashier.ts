@@ -4,7 +4,7 @@ import type { SecondCashierState, StoppedBecause } from '#shared/demonstration/c
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
 import { settingOf, type Told, toldState } from '../../replica'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { editRecord } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { cashier, type Desk } from './desk'

@@ -3,7 +3,7 @@ import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import { drawerKey } from '../../keyspace'
 import { caughtUp } from '../../terminal/caught-up'
 import { hostOf } from '../../terminal/hosted'
-import { venueToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
 import { cashier, type Desk } from './desk'
 

@@ -13,7 +13,7 @@ import { byCode, byName } from './comers'
 import { readEarlierExceptions } from './earlier-nights'
 import type { ScanRequest } from './judge'
 import { readNoShows } from './no-shows'
-import type { Door } from './outpost'
+import type { Door } from './offline-service'
 import { exceptionsAt, headsAt, tallyOf, ticketsAt } from './views'
 
 const { reentry, doorQuestion } = keyspace

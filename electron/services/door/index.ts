@@ -5,10 +5,10 @@ import type { Selling } from '../selling'
 import { admitSale, entriesRoutes } from './entries'
 import { followCluster } from './follow'
 import { createLink } from './link'
-import type { Door } from './outpost'
+import type { Door } from './offline-service'
 
 export { scanForProgram } from './entries'
-export { type Door, type DoorOptions, openDoor } from './outpost'
+export { type Door, type DoorOptions, openDoor } from './offline-service'
 
 /** Connects the door, which is an outpost, with the cluster. */
 export const doorCapability = capability({

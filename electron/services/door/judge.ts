@@ -6,7 +6,7 @@ import { tillElsewhere } from '#shared/orders/elsewhere'
 import { strayTicketId } from '../orders'
 import type { Comer } from './comers'
 import type { DoorList } from './list'
-import type { Performance } from './list/house'
+import type { Performance } from './list/venue'
 import { keyOf, type OwnScans, type Scan } from './own-scans'
 
 /** What is asked of a door, and how that door is set. */

@@ -18,7 +18,7 @@ import { isTypedNumber } from '#shared/orders/numbers'
 import { keyspace } from '../../keyspace'
 import { type Knowledge, strayId } from './judge'
 import type { DoorList, ListedEntry } from './list'
-import type { Performance } from './list/house'
+import type { Performance } from './list/venue'
 import { keyOf } from './own-scans'
 
 const partiesShown = 20

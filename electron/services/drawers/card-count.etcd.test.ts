@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
-import { holdSeats } from '../../testing/goods-house'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
+import { holdSeats } from '../../testing/goods-venue'
 import { cash } from '../../testing/terminal'
 
 const step = () => ({ operationId: newId() })

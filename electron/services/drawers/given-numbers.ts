@@ -3,7 +3,7 @@ import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbe
 import { unchanged } from '../../cluster/txn'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
 import { keptOf } from '../../replica'
-import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { skipping } from './skipping'

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { reportLines } from '../../cli/audit/report'
-import { makeKey, programAt, serveApi } from '../../testing/api-house'
-import { closeWith, drawersWhen, openShift, sellFor, settlementAt } from '../../testing/drawer-house'
+import { makeKey, programAt, serveApi } from '../../testing/api-venue'
+import { closeWith, drawersWhen, openShift, sellFor, settlementAt } from '../../testing/drawer-venue'
 import { shopOrder, step } from '../../testing/restored-trade'
 import {
   missingAt,
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../testing/restoring-house'
+} from '../../testing/restoring-venue'
 
 const needed = { code: 'PAPER_NUMBERS_NEEDED' }
 const auditOf = async ({ keys }: RestoringVenue) => reportLines(await auditKeyspace(keys)).join('\n')

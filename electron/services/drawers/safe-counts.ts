@@ -1,7 +1,7 @@
 import type { Closing } from '#shared/drawers/report'
 import { safe } from '#shared/drawers/shift'
 import { drawerKey, keyspace } from '../../keyspace'
-import { dayAt } from '../../terminal/house-day'
+import { dayAt } from '../../terminal/venue-day'
 import type { DrawerOptions } from './options'
 import { readRange } from './records'
 

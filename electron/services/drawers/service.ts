@@ -11,7 +11,7 @@ import { drawerRulesOf, keptOf, type Told, toldState, venueCurrency } from '../.
 import { withChangedFields } from '../../terminal/changed-fields'
 import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
-import { venueToday } from '../../terminal/house-day'
+import { venueToday } from '../../terminal/venue-day'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { createClosings } from './closing'

@@ -4,7 +4,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Input } from '#shared/contract/service'
 import { markOf, usualRules } from '#shared/drawers/shift'
 import { put, remove } from '../../cluster/txn'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
 import { cash, newSale, standing } from '../../testing/terminal'
 
 const step = () => ({ operationId: newId() })

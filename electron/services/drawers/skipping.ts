@@ -3,8 +3,8 @@ import { safe } from '#shared/drawers/shift'
 import { allUnder } from '../../cluster/all-under'
 import { put } from '../../cluster/txn'
 import { keyspace, type Series, seriesKey } from '../../keyspace'
-import type { Entry } from '../../terminal/book'
-import { venueToday } from '../../terminal/house-day'
+import type { Entry } from '../../terminal/audit-log'
+import { venueToday } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
 
 type Options = Uses<'connection' | 'replica' | 'clock'>

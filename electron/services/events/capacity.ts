@@ -7,7 +7,7 @@ import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace, prefixEnd } from '../../keyspace'
 import { type Replica, stateOf } from '../../replica'
-import type { Actor, AuditLog } from '../../terminal/book'
+import type { Actor, AuditLog } from '../../terminal/audit-log'
 import { isToSet, readTypes, rewritten } from './edits'
 
 /** What becomes of a standing area: its numbers end at `capacity`, and some below that are kept from sale. */

@@ -4,7 +4,7 @@ import { coded } from '#shared/languages/coded'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /** An event's ticket types as they were read, and the compares that they are unchanged. */

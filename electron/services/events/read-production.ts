@@ -1,4 +1,4 @@
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import { productionOf, usualName } from '#shared/events/production-of'
 import type { PriceList, Production } from '#shared/events/productions'
 import { eventRow, notOffered, type ReplicaState } from '../../replica'

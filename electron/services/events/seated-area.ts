@@ -3,7 +3,7 @@ import { areaIdOf, type Section } from '#shared/halls/venue'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { claimKey, keyspace } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 
 /** The area with which an event sells a section. */
 export function seatedArea(eventId: string, section: Section): Area & { kind: 'seated' } {

@@ -1,6 +1,6 @@
 import type { Event, TicketType } from '#shared/events/event'
 import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/events/event-details'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import type { Change, EditOptions } from '../../terminal/edit-record'
 import { editEvent, editType } from './edits'
 

@@ -10,13 +10,13 @@ import { keyspace, planKey, versionOf } from '../../keyspace'
 import { eventRow } from '../../replica'
 import { startApp } from '../../testing/app'
 import { publishPlan } from '../../testing/halls'
-import { smallVenue } from '../../testing/house'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/venue'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { putOnSale, saleOf } from '../../testing/moving'
 import { admin } from '../../testing/printing-till'
 import { refusedWith } from '../../testing/refused'
 import type { TestTerminal } from '../../testing/terminal'
-import { asUpdatedVenue } from '../../testing/updated-house'
+import { asUpdatedVenue } from '../../testing/updated-venue'
 
 const venue = venueForEachTest()
 const by = { username: 'marta' }

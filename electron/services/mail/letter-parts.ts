@@ -1,6 +1,6 @@
 import { accountPath, eventPath } from '#shared/audience/links'
 import { windowSeller } from '#shared/audience/seller'
-import { namesIn } from '#shared/base/house-languages'
+import { namesIn } from '#shared/base/venue-languages'
 import { calendarOf } from '#shared/events/calendar'
 import type { Event } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'

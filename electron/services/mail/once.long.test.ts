@@ -6,7 +6,7 @@ import { ClusterFailure, type Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
-import { admin, openMailVenue } from '../../testing/mail-house'
+import { admin, openMailVenue } from '../../testing/mail-venue'
 import {
   hasMailServers,
   needsMailServers,

@@ -10,7 +10,7 @@ import { keyspace } from '../../keyspace'
 import { createReplica } from '../../replica'
 import { systemClock } from '../../terminal/clock'
 import { startApp, type TestApp } from '../../testing/app'
-import { openSmallVenue } from '../../testing/house'
+import { openSmallVenue } from '../../testing/venue'
 import { quietLog as log } from '../../testing/log'
 import {
   account,

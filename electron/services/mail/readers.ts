@@ -1,4 +1,4 @@
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { knownLanguage } from '#shared/base/language'
 import { mailAddress } from '#shared/base/mail-address'
 import type { Connection } from '../../cluster/model'

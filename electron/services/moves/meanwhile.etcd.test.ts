@@ -16,7 +16,7 @@ import {
   sell,
   ticketMinor,
   withoutRows,
-} from '../../testing/moving-house'
+} from '../../testing/moving-venue'
 import { refusedWith } from '../../testing/refused'
 
 const { venue, open, orderOf, slotsOf, claims } = movingVenue()

@@ -6,7 +6,7 @@ import { type EventSeat, type Slot, slotKey, slotOf } from '#shared/moves/seatin
 import type { Compare, Op } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace, prefixEnd } from '../../keyspace'
-import type { Actor, AdministrativeStep } from '../../terminal/book'
+import type { Actor, AdministrativeStep } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 import { heldBack } from '../events'
 import type { OrderRecord } from '../orders'

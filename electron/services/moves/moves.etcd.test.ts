@@ -7,7 +7,7 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { quietLog as log } from '../../testing/log'
 import { asProposed } from '../../testing/moving'
 import {
@@ -22,7 +22,7 @@ import {
   sell,
   ticketMinor,
   withoutRows,
-} from '../../testing/moving-house'
+} from '../../testing/moving-venue'
 import { inDays } from '../../testing/performances'
 import { refusedWith } from '../../testing/refused'
 import { cash, held, newSale } from '../../testing/terminal'

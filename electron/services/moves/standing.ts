@@ -6,7 +6,7 @@ import { slotKey } from '#shared/moves/seating'
 import type { Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { claimKey, keyspace } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { planCapacity } from '../events'
 import type { Claimed, Performance, Target } from './reading'
 

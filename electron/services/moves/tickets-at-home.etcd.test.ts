@@ -12,7 +12,7 @@ import {
   refund,
   sell,
   withoutRows,
-} from '../../testing/moving-house'
+} from '../../testing/moving-venue'
 
 const { open, orderOf } = movingVenue()
 

@@ -1,4 +1,4 @@
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import type { Uses } from '../../terminal/uses'
 
 export interface KnowsShutOut extends Uses<'replica'> {

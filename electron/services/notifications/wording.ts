@@ -1,4 +1,4 @@
-import { languageFor, namesIn } from '#shared/base/house-languages'
+import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { knownLanguage, type Language } from '#shared/base/language'
 import { catalogues } from '#shared/languages/all'
 import type { News, NewsOf } from '#shared/notifications/news'

@@ -1,6 +1,6 @@
 import { keyspace, prefixEnd } from '../../keyspace'
 import { venueOf } from '../../replica'
-import { dayAt } from '../../terminal/house-day'
+import { dayAt } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
 
 export interface Narrowing {

@@ -7,7 +7,7 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { getPrefix, maxOps, rangeAt } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { dayAt } from '../../terminal/house-day'
+import { dayAt } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
 import type { Party } from './of-event'
 

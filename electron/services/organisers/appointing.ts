@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
 import { passwordMark } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { caughtUp } from '../../terminal/caught-up'
 import type { Uses } from '../../terminal/uses'
 

@@ -1,5 +1,5 @@
 import { isRefusal } from '#shared/contract/refusals'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import type { Unattended } from '../selling'
 
 /**

@@ -1,7 +1,7 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import { onceSwitchedOn } from '../settings'
-import { createManualTickets } from './blanks'
+import { createManualTickets } from './manual-tickets'
 import type { Needs } from './parts'
 import { createPacks } from './service'
 

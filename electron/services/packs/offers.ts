@@ -4,7 +4,7 @@ import { seatLabel } from '#shared/halls/place-label'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import type { ManualTicketOffer } from '#shared/packs/contract'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
-import { isComp } from '#shared/users/yes'
+import { isComp } from '#shared/users/approvals'
 import { type EventInventory, type ReplicaState, venueCharges } from '../../replica'
 import { freeToAll } from '../settings'
 

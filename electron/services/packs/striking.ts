@@ -1,5 +1,5 @@
 import { loadedEvents } from '../../replica'
-import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
 import { restFactor } from './keeping'
 import type { Parts } from './parts'
 

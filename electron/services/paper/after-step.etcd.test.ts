@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import {
   doorOf,
   jobIs,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { closeWith, type DrawerTill, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
+import { closeWith, type DrawerTill, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
 import { type FakePrinter, startFakePrinter } from '../../testing/fake-printer'
 import { jobIs, settingsFor, until } from '../../testing/printing-till'
 

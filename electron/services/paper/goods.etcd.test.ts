@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { PrinterSettings } from '#shared/paper/printer'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 

@@ -9,7 +9,7 @@ import { createPaper } from './service'
 import type { SystemPrinters } from './system/host'
 
 export { type Bundle, bundlePdf } from './bundles'
-export { letterheadOf, paperVenue } from './documents/house'
+export { letterheadOf, paperVenue } from './documents/venue'
 export { whereabouts } from './documents/places'
 export { locatedAt } from './documents/ticket'
 export { wordingOf } from './documents/wording'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import { untranslated } from '../../testing/english-words'
 import { type PrintingTill, seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'

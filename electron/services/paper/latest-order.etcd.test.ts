@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { seatOn, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
 import { newSale, seats } from '../../testing/terminal'
 import { currentForMs, latestOf } from './latest-order'

@@ -4,7 +4,7 @@ import { ORPCError } from '@orpc/client'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { startApp } from '../../testing/app'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { promisedMs } from '../../testing/patience'
 import {
   admin,

@@ -1,7 +1,7 @@
 import type { BillPaper } from './documents/bill'
 import type { HeadedPaper } from './documents/drawer'
 import type { GiftPaper } from './documents/gift'
-import type { PaperVenue } from './documents/house'
+import type { PaperVenue } from './documents/venue'
 import type { TicketPaper } from './documents/ticket'
 import type { Delay, PrintJob } from './printer/print'
 

@@ -4,10 +4,10 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { isToHandOut, isToPrint } from '#shared/pick-ups/pick-up'
 import { keyspace } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { mayBeListed, type Parts, stateOf, statusesOf, ticketsHash } from './standing'
+import { mayBeListed, type Parts, stateOf, statusesOf, ticketsHash } from './status'
 
 interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document' | 'markPrinted'> {
   isPrinting(eventId: string): boolean

@@ -8,7 +8,7 @@ import { instantOf } from '../../terminal/clock'
 import { requireUnlocked } from '../../terminal/require-unlocked'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { type Parts, stateOf, ticketsHash } from './standing'
+import { type Parts, stateOf, ticketsHash } from './status'
 
 /** What a cashier does with one pick-up. */
 export function createDesk(parts: Parts): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {

@@ -1,10 +1,10 @@
 import type { Order } from '#shared/orders/order'
 import { type Envelope, keyspace } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { type Change, editRecord } from '../../terminal/edit-record'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { handOut } from '../audience'
-import { type Parts, ticketsHash } from './standing'
+import { type Parts, ticketsHash } from './status'
 
 export const editEnvelope = (
   parts: Parts,

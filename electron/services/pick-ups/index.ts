@@ -3,7 +3,7 @@ import type { Routes } from '../../terminal/routes'
 import { createBatches } from './batches'
 import { createDesk } from './desk'
 import { createLists } from './lists'
-import { type Needs, statusesOf } from './standing'
+import { type Needs, statusesOf } from './status'
 
 export { statusesOf }
 

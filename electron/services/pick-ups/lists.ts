@@ -6,7 +6,7 @@ import { keyspace } from '../../keyspace'
 import type { Touched } from '../../replica'
 import { readingAgain } from '../../terminal/read-again'
 import { orderIdIn, orderKey, readOrders } from '../orders'
-import { mayBeListed, type Parts, statusesOf } from './standing'
+import { mayBeListed, type Parts, statusesOf } from './status'
 
 /** Beside the order, a row follows from these. */
 const kinds = [

@@ -3,10 +3,10 @@ import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { makeKey, programAt, serveApi } from '../../testing/api-house'
+import { makeKey, programAt, serveApi } from '../../testing/api-venue'
 import { startApp } from '../../testing/app'
 import { bringToTonight, enrolSigner } from '../../testing/door'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import {
   admin,
   type PrintingTill,

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Event, salesEndMs, type TicketType } from '#shared/events/event'
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import { isPaidByOne } from '#shared/events/price-terms'
 import { seatLabel } from '#shared/halls/place-label'
 import type { Seat, Section } from '#shared/halls/venue'

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Renewed } from '#shared/seasons/contract'
 import { refusalOf, startFoyer } from '../../testing/foyer'
-import { stepOn } from '../../testing/goods-house'
+import { stepOn } from '../../testing/goods-venue'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
-import { datesOf, holdSingle, openDates, openPackage, packagePrices } from '../../testing/season-house'
+import { datesOf, holdSingle, openDates, openPackage, packagePrices } from '../../testing/season-venue'
 import { cash, newSale } from '../../testing/terminal'
 
 const [old, next] = [datesOf('old'), datesOf('next')]

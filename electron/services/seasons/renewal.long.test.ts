@@ -6,7 +6,7 @@ import { keyspace } from '../../keyspace'
 import { startFoyer } from '../../testing/foyer'
 import { account } from '../../testing/mail-server'
 import { startProvider } from '../../testing/mail-server/provider'
-import { datesOf, openDates, openPackage } from '../../testing/season-house'
+import { datesOf, openDates, openPackage } from '../../testing/season-venue'
 
 const subscribers = 400
 const [old, next] = [datesOf('old', 6), datesOf('next', 6)]

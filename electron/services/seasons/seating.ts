@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import { type SeasonRequest, seatStates } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { bestGroups } from '#shared/selling/best-available'

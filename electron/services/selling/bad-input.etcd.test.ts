@@ -4,8 +4,8 @@ import { isRefusal } from '#shared/contract/refusals'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
-import { smallVenue } from '../../testing/house'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/venue'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
 
 const { eventId, hall } = smallVenue

@@ -4,8 +4,8 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import type { FaultProxy } from '../../testing/fault-proxy'
-import { smallVenue } from '../../testing/house'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/venue'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 
 const { eventId, hall, floor } = smallVenue

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { largestGroup } from '#shared/selling/group'
 import type { TestCluster } from '../../testing/cluster'
-import { smallVenue } from '../../testing/house'
-import { venueForEachTest } from '../../testing/house-for-each-test'
+import { smallVenue } from '../../testing/venue'
+import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { inHundreds, newSale, seats, type TestTerminal } from '../../testing/terminal'
 
 const { eventId } = smallVenue

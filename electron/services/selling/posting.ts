@@ -10,7 +10,7 @@ import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { drawerKey, keyspace, type Sequences } from '../../keyspace'
 import { drawerRulesOf, type ReplicaState } from '../../replica'
-import { dayAt, venueToday } from '../../terminal/house-day'
+import { dayAt, venueToday } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
 
 export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {

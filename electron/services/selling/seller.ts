@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type Given, type StepName, takesApproval } from '#shared/users/yes'
+import { type Given, type StepName, takesApproval } from '#shared/users/approvals'
 
 /** Who is selling. */
 export interface Seller {

@@ -5,7 +5,7 @@ import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/model'
 import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../../testing/cluster'
-import { openSmallVenue, smallVenue } from '../../testing/house'
+import { openSmallVenue, smallVenue } from '../../testing/venue'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 

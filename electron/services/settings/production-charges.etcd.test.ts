@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { taxesIn } from '#shared/orders/taxes'
-import { makeKey, programAt, serveApi } from '../../testing/api-house'
-import { startDrawerVenue } from '../../testing/drawer-house'
-import { smallVenue } from '../../testing/house'
+import { makeKey, programAt, serveApi } from '../../testing/api-venue'
+import { startDrawerVenue } from '../../testing/drawer-venue'
+import { smallVenue } from '../../testing/venue'
 import { startPrintingTill } from '../../testing/printing-till'
 import { cash, newSale, standing } from '../../testing/terminal'
 

@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import type { Settings } from './service'
 
 /** Wraps a step that older tills would misread. The step then throws the Refusal `HOUSE_NOT_RAISED` while it must wait. */

@@ -3,7 +3,7 @@ import { cardDeviceOf } from '#shared/cards/card-device'
 import { cliCommand } from '../../installation'
 import { formatVersions, releaseFormatVersion } from '../../keyspace'
 import { settingOf, venueCharges, venueOf } from '../../replica'
-import { reaches } from '../../terminal/house-level'
+import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 
 /** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */

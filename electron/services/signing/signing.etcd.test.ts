@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import type { SigningDeviceKind } from '#shared/signing/signing'
 import { keyspace, prefixEnd } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
-import { closeWith, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-house'
+import { closeWith, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
 import { startFakePrinter } from '../../testing/fake-printer'
 import { settingsFor } from '../../testing/printing-till'
 

@@ -3,7 +3,7 @@ import { askInviter } from '../../cluster/gateway/inviter'
 import { accessBeforeRestore, lastTillFolder } from '../../data-folder'
 import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
-import { type BackgroundJob, backgroundJob } from '../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
 import type { Invitations } from './invitations'
 import { addressNear } from './invitations/own-addresses'
 

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { StepName } from '#shared/users/yes'
+import type { StepName } from '#shared/users/approvals'
 import type { Clock } from '../../terminal/clock'
 
 /** Long enough for a retry after a lost answer, too short to keep for the next customer. */

@@ -3,7 +3,7 @@ import { mayCall } from '#shared/users/roles'
 import type { Compare, Connection, KeyValue } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd, type User } from '../../keyspace'
-import type { Actor } from '../../terminal/book'
+import type { Actor } from '../../terminal/audit-log'
 import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /**

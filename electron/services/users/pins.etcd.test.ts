@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { createAuditLog } from '../../terminal/book'
+import { createAuditLog } from '../../terminal/audit-log'
 import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../../testing/cluster'
 import { workerCluster } from '../../testing/worker-cluster'

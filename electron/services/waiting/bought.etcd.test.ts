@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
 import { cash, newSale, standing, type TestTerminal } from '../../testing/terminal'
 import { readOrder } from '../orders'

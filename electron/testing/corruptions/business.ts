@@ -6,7 +6,7 @@ import type { AuditRecord } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'
 import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import type { TestCluster } from '../cluster'
-import { openSmallVenue, smallVenue } from '../house'
+import { openSmallVenue, smallVenue } from '../venue'
 import { cash, newSale, seats, standing, startTerminal } from '../terminal'
 
 const { eventId, hall, floor } = smallVenue

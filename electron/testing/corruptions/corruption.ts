@@ -1,5 +1,5 @@
 import type { Connection, Op } from '../../cluster/model'
-import { smallVenue } from '../house'
+import { smallVenue } from '../venue'
 import type { Business } from './business'
 
 /** The writes to plant in a copy of the business, and every violation that they cause: its rule and its keys. */

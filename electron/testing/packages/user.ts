@@ -11,7 +11,7 @@ import { installedElectron } from '../../../resources/start/runtime.mjs'
 import { connect } from '../../cluster/connection'
 import { defaultNamespace } from '../../keyspace'
 import { noLog } from '../../logging'
-import { openSmallVenue } from '../house'
+import { openSmallVenue } from '../venue'
 import { openWindow } from '../window'
 
 export const admin = { username: 'ada', password: 'long enough' }

@@ -1,11 +1,11 @@
 import { createRouterClient } from '@orpc/server'
 import { expect } from 'vitest'
-import { apiPrefix } from '#shared/api/house-server'
+import { apiPrefix } from '#shared/api/venue-server'
 import type { TerminalClient } from '#shared/contract/index'
 import type { App } from '../../app'
-import { programAt } from '../api-house'
+import { programAt } from '../api-venue'
 import { firstOf } from '../foyer'
-import { smallVenue } from '../house'
+import { smallVenue } from '../venue'
 import { guestOf, type Served } from './serve-audience'
 
 /** Checks that everybody whom `serveAudience` served finds their things again. @param page an admin's */

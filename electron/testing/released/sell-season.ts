@@ -8,7 +8,7 @@ import type { App } from '../../app'
 import { answerOf } from '../../cli/testing'
 import type { Connection } from '../../cluster/model'
 import { until } from '../computers/until'
-import { datesOf, openDates, openPackage } from '../season-house'
+import { datesOf, openDates, openPackage } from '../season-venue'
 import { cash } from '../terminal'
 
 export type Season = Awaited<ReturnType<typeof sellSeason>>

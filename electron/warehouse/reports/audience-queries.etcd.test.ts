@@ -6,9 +6,9 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { buyingAt, newCustomerAt } from '../../testing/buying'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { quietLog } from '../../testing/log'
-import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-venue'
 import { cash, newSale, standing } from '../../testing/terminal'
 
 /*

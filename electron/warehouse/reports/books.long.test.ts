@@ -9,7 +9,7 @@ import { checkFigures } from '../../book-keeper'
 import { answerOf } from '../../cli/testing'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { card, on, openBooks, placesOf, step } from '../../testing/books-house'
+import { card, on, openBooks, placesOf, step } from '../../testing/books-venue'
 import {
   closeWith,
   drawersWhen,
@@ -17,8 +17,8 @@ import {
   sellFor,
   settlementAt,
   startDrawerVenue,
-} from '../../testing/drawer-house'
-import { smallVenue } from '../../testing/house'
+} from '../../testing/drawer-venue'
+import { smallVenue } from '../../testing/venue'
 import { quietLog } from '../../testing/log'
 import { cash } from '../../testing/terminal'
 

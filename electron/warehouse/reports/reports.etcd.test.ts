@@ -8,9 +8,9 @@ import { gridPlan } from '#shared/testing/grid-plan'
 import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { smallVenue } from '../../testing/house'
+import { smallVenue } from '../../testing/venue'
 import { inDays, newPerformance, seatOf } from '../../testing/performances'
-import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-venue'
 import { cash, newSale, seats, standing } from '../../testing/terminal'
 
 /*

@@ -1,4 +1,4 @@
-import { heldForInWords } from './house-queries'
+import { heldForInWords } from './occupancy-queries'
 import { typeNames } from './type-names'
 
 /**

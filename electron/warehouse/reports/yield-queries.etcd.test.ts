@@ -8,10 +8,10 @@ import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { publishPlan } from '../../testing/halls'
-import { changeTicketType, smallVenue } from '../../testing/house'
+import { changeTicketType, smallVenue } from '../../testing/venue'
 import { quietLog } from '../../testing/log'
 import { adultPrice, frontTicket, newPerformance } from '../../testing/performances'
-import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-house'
+import { openReportingVenue, type ReportingVenue } from '../../testing/reporting-venue'
 import { cash } from '../../testing/terminal'
 
 /*

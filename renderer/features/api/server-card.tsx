@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { apiPrefix } from '#shared/api/house-server'
+import { apiPrefix } from '#shared/api/venue-server'
 import type { ServerState } from '#shared/api/server-contract'
 import { newId } from '#shared/base/ids'
 import { terminal } from '../../transport'

@@ -1,4 +1,4 @@
-import { type ServerSettings, serverSettings } from '#shared/api/house-server'
+import { type ServerSettings, serverSettings } from '#shared/api/venue-server'
 import { programsText } from '../../ui/text/later'
 import type { Problems } from '../../ui/use-form'
 

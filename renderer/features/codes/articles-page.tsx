@@ -7,9 +7,9 @@ import { Money } from '../../ui/money'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
 import { codesText } from '../../ui/text/later'
-import { useVenueCurrency } from '../settings/parts/use-house-currency'
+import { useVenueCurrency } from '../settings/parts/use-venue-currency'
 import { ArticleForm } from './article-form'
-import { GoodsFormatNotice } from './goods-level'
+import { GoodsFormatNotice } from './goods-format-notice'
 
 const text = codesText.articles
 

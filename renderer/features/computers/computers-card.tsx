@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { Card } from '../../ui/card'
 import { computersText } from '../../ui/text/later'
 import { ComputerActs } from './computer-acts'

@@ -1,8 +1,8 @@
-import type { Stop, Topology } from '#shared/computers/house'
+import type { Stop, Topology } from '#shared/computers/topology'
 import { type Recording, recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, signedOut, withStatus } from '../../gallery/troubles'
-import { copy, follower, leader, onlyTill, topologyOf } from './example-houses'
+import { copy, follower, leader, onlyTill, topologyOf } from './example-topologies'
 
 const main = ['Weighroom']
 const two = ['Weighroom', 'Studio']

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { copy, leader, onlyTill, topologyOf } from './example-houses'
+import { copy, leader, onlyTill, topologyOf } from './example-topologies'
 import { holdersOf, missingIn } from './holders'
 
 const spareOff = { role: 'till', isOn: false } as const

@@ -1,4 +1,4 @@
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 
 /** A computer that should have the data now. */
 export interface Holder {

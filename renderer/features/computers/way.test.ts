@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Topology } from '#shared/computers/house'
-import { copy, follower, leader, onlyTill, topologyOf } from './example-houses'
+import type { Topology } from '#shared/computers/topology'
+import { copy, follower, leader, onlyTill, topologyOf } from './example-topologies'
 import { archesOver } from './picture/links'
 import { stopWords } from './standstill/stop-words'
 import { actsFor, saferSentence, waySentence } from './way'

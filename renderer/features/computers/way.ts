@@ -1,4 +1,4 @@
-import { lacksThirdVoter, type Topology, type VenueComputer } from '#shared/computers/house'
+import { lacksThirdVoter, type Topology, type VenueComputer } from '#shared/computers/topology'
 import { computersText } from '../../ui/text/later'
 import { missingIn } from './holders'
 

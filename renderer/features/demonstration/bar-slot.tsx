@@ -4,7 +4,7 @@ import { trainingId } from '../../transport/training-memory'
 import { loadedLater, Nothing } from '../../ui/loaded-later'
 import { useIsBarHidden } from './bar-memory'
 
-const Bar = loadedLater('DemoBar', () => import('./demonstration-bar'), Nothing)
+const Bar = loadedLater('DemoBar', () => import('./demo-bar'), Nothing)
 
 /** Keeps the room for the demonstration's bar while that loads, so that no screen moves. A real house has none. */
 export function BarSlot() {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { SecondCashierState } from '#shared/demonstration/contract'
-import { useInventory } from '../../stores/house'
+import { useInventory } from '../../stores/inventory'
 import { followSecondCashier, turnSecondCashier, useSecondCashier } from '../../stores/second-cashier'
 import { timeZoneNow } from '../../stores/terminal'
 import { classes } from '../../ui/classes'

@@ -11,7 +11,7 @@ import { closedShiftPath, drawerPath } from '../../ui/paths'
 import { drawerText as text } from '../../ui/text/later'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { drawerAt, newNumber } from './rules/trays'
-import { DrawerStatusTag } from './standing-tag'
+import { DrawerStatusTag } from './drawer-status-tag'
 import { useAnswer } from './use-answer'
 import { dayInWords, drawerName, personName } from './words'
 

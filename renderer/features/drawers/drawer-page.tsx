@@ -29,7 +29,7 @@ import { type Act, allowedWith, bringsCash, movementKinds } from './rules/allowe
 import { ScrollingPage } from './scrolling-page'
 import { ShiftActivity } from './shift-activity'
 import { SpotCountForm } from './spot-count-form'
-import { DrawerStatusTag } from './standing-tag'
+import { DrawerStatusTag } from './drawer-status-tag'
 import { useStart } from './started'
 import { drawerName } from './words'
 

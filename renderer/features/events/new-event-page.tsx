@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
 import type { EventChoices } from '#shared/events/make-events'
-import { showInventory, useInventory } from '../../stores/house'
+import { showInventory, useInventory } from '../../stores/inventory'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { fullMoment } from '../../ui/dates'

@@ -1,6 +1,6 @@
 import type { PlanVersionId } from '#shared/events/event'
 import { freeId } from '#shared/events/event-details'
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import { eventsText } from '../../ui/text/later'
 import {

@@ -1,6 +1,6 @@
 import { type PriceKind, price } from '#shared/events/event'
 import { freeId, slugOf } from '#shared/events/event-details'
-import { isSameName, keyOfEntry, type ListEntry } from '#shared/events/house-lists'
+import { isSameName, keyOfEntry, type ListEntry } from '#shared/events/venue-lists'
 import { newIdFor } from '#shared/halls/ids'
 import { typedCount } from '../../ui/number-field'
 import { eventsText } from '../../ui/text/later'

@@ -2,7 +2,7 @@ import type { Inventory } from '#shared/events/contract'
 import { placeCount, type TicketType, withdrawnOf } from '#shared/events/event'
 import { isSoldBy } from '#shared/events/sold-by'
 import { countSlots, type SlotState, slotState } from '#shared/selling/occupancy'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 
 /** An event's slot counts by state. */
 export interface Totals {

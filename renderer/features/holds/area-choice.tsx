@@ -1,5 +1,5 @@
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 import { Button } from '../../ui/button'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'

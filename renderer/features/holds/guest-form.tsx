@@ -18,7 +18,7 @@ import { TextArea } from '../../ui/text-area'
 import { useForm } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
 import { usePageKeys } from '../../ui/use-page-keys'
-import { useWaitingList } from '../waiting/use-wishes'
+import { useWaitingList } from '../waiting/use-waiting-list'
 import { holdName } from './hold-name'
 import { ReadGuests } from './read-guests'
 

@@ -12,7 +12,7 @@ export const feature: Feature = {
       keys: 'Alt+R',
       endsWithCancellation: true,
       Summary: loadedLater('HouseSeatsSummary', () => import('./summaries')),
-      Component: loadedLater('HouseSeatsPage', () => import('./holds-page')),
+      Component: loadedLater('HouseSeatsPage', () => import('./house-seats-page')),
     },
     {
       place: 20,

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { slotState } from '#shared/selling/occupancy'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
 import { NumberField, typedCount } from '../../ui/number-field'

@@ -1,7 +1,7 @@
 import { type Kind, kinds } from '#shared/imports/entries'
 import { archiveOf } from '#shared/imports/file/everything'
 import { csvOf } from '#shared/imports/file/write'
-import type { VenueTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/venue-terms'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'

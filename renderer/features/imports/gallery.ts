@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
-import type { VenueTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/venue-terms'
 import { noVerdicts } from '#shared/imports/in-parts'
 import type { State } from '../../gallery/state'
 

@@ -1,5 +1,5 @@
 import { labelKey, rowKey } from '#shared/imports/file/tickets/seats'
-import type { VenueArea, VenueTerms } from '#shared/imports/house-terms'
+import type { VenueArea, VenueTerms } from '#shared/imports/venue-terms'
 import { importsText as text } from '../../ui/text/later'
 
 interface RowPickerProps {

@@ -1,7 +1,7 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { amountText } from '#shared/base/money'
 import { dated } from '#shared/imports/file/tickets/performances'
-import type { VenueTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/venue-terms'
 import { totalsOf } from '#shared/imports/statement'
 import { terminal } from '../../transport'
 import { saveFile } from '../../ui/documents'

@@ -6,7 +6,7 @@ import { kindOf, matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
 import type { Answers } from '#shared/imports/file/questions'
 import type { Table } from '#shared/imports/file/table'
-import type { VenueTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/venue-terms'
 
 const storageKey = 'ticketcd.import-columns'
 const rememberedAtMost = 20

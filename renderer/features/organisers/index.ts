@@ -10,7 +10,7 @@ export const feature: Feature = {
       help: 'office/promoters',
       name: appText.screens.organiser,
       needs: 'organiser',
-      Component: loadedLater('PromoterScreen', () => import('./own/organiser-screen')),
+      Component: loadedLater('PromoterScreen', () => import('./own/promoter-screen')),
     },
   ],
   pages: [
@@ -18,7 +18,7 @@ export const feature: Feature = {
       path: '/manage/organisers',
       help: 'office/promoters',
       entry: { place: 35, group: 'programme', also: 'organisers', name: words => words.promotersText.title },
-      Component: loadedLater('PromotersPage', () => import('./organisers-page')),
+      Component: loadedLater('PromotersPage', () => import('./promoters-page')),
     },
   ],
 }

@@ -8,7 +8,7 @@ export const feature: Feature = {
       path: '/manage/blanks/:eventId',
       partOf: '/manage/events',
       help: 'counter/offline-pack#enter-manual-tickets-afterwards',
-      Component: loadedLater('LateManualTicketsPage', () => import('./late-blanks-page')),
+      Component: loadedLater('LateManualTicketsPage', () => import('./late-manual-tickets-page')),
     },
   ],
   evening: [

@@ -5,8 +5,8 @@ import { dayAndTime } from '../../ui/dates'
 import { KeyedButton } from '../../ui/keyed-button'
 import { tonightPath, withWaitingEntryOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
-import { useWaitingList } from '../waiting/use-wishes'
-import { entriesFor, statusInWords } from '../waiting/wish-list'
+import { useWaitingList } from '../waiting/use-waiting-list'
+import { entriesFor, statusInWords } from '../waiting/waiting-list-entries'
 import { type Act, markHere } from './acts'
 
 const text = laterText.waitingText

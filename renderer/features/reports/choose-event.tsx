@@ -13,7 +13,7 @@ import { chosenIn } from './rules/choices'
 import { leadOf } from './rules/leads'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useTelling, useVenueMoment } from './use-house'
+import { useTelling, useVenueMoment } from './use-venue'
 import { rowsOf, useReports } from './use-reports'
 
 const steps = {

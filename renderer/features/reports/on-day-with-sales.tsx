@@ -3,7 +3,7 @@ import { CopyState } from './copy-state'
 import { daysOf, type Period } from './rules/days'
 import { openingPeriod } from './rules/opening'
 import { useAsked } from './use-asked'
-import { useVenueMoment } from './use-house'
+import { useVenueMoment } from './use-venue'
 import { rowsOf, useReports } from './use-reports'
 
 /**

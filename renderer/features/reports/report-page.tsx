@@ -26,11 +26,11 @@ import { comparedIn } from './rules/last-like'
 import { narrowedTo } from './rules/narrowed'
 import { periodText } from './rules/period-text'
 import { shownIn } from './rules/shown'
-import { SoldSeats } from './seats/sold-house'
+import { SoldSeats } from './seats/sold-seats'
 import { Stamp } from './stamp'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useTelling, useVenueMoment } from './use-house'
+import { useTelling, useVenueMoment } from './use-venue'
 import { rowsOf, useReports } from './use-reports'
 
 /** In pixels: a chart's height, and the height per bar when there are few bars. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/house'
+import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/inventory'
 import { timeZoneNow } from '../../stores/terminal'
 import {
   chosenOffer,

@@ -1,4 +1,4 @@
-import { allEnglish, languageFor, ownNamesAtMost, type VenueLanguages } from '#shared/base/house-languages'
+import { allEnglish, languageFor, ownNamesAtMost, type VenueLanguages } from '#shared/base/venue-languages'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { refreshWelcome, useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'

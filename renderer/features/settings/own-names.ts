@@ -1,4 +1,4 @@
-import { type OwnName, ownName } from '#shared/base/house-languages'
+import { type OwnName, ownName } from '#shared/base/venue-languages'
 
 /** A language's names as the manager edits them: `Stalls = Parkett`, one a line. */
 export const linesOf = (names: readonly OwnName[], language: string): string =>

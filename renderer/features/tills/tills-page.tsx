@@ -6,7 +6,7 @@ import { tillsText as text } from '../../ui/text/later'
 import { VotesQuestion } from '../computers/votes-question'
 import { AnotherTillCard } from './another-till-card'
 import { InviteCard } from './invite-card'
-import { FormatVersionCard } from './level-card'
+import { FormatVersionCard } from './format-version-card'
 import { TillRow } from './till-row'
 import { UpdatesCard } from './updates-card'
 

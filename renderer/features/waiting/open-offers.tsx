@@ -4,7 +4,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { tonightPath } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
-import { statusInWords } from './wish-list'
+import { statusInWords } from './waiting-list-entries'
 
 const text = laterText.waitingText
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })

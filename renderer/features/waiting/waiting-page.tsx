@@ -21,9 +21,9 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 import { BypassForm } from './bypass-form'
 import { LateGuests } from './late-guests'
 import { OfferTime } from './offer-time'
-import { EntryActions } from './wish-acts'
-import { WaitingListForm } from './wish-form'
-import { entriesFor, WaitingListEntries } from './wish-list'
+import { EntryActions } from './entry-actions'
+import { WaitingListForm } from './waiting-list-form'
+import { entriesFor, WaitingListEntries } from './waiting-list-entries'
 
 const text = laterText.waitingText
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Wanted } from '#shared/selling/contract'
-import { requestOf } from '../rules/wishes'
+import { requestOf } from '../rules/requests'
 import { refusedPresses } from './refused-presses'
 
 const best = (ticketType: string, ...priceTypes: string[]): Wanted[] => [

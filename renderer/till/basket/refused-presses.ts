@@ -1,5 +1,5 @@
 import type { Wanted } from '#shared/selling/contract'
-import { requestOf } from '../rules/wishes'
+import { requestOf } from '../rules/requests'
 
 /** A key that comes sooner after a refusal was pressed before the cashier had read it. */
 const readsWithinMs = 1200

@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type Given, givenBetween } from '#shared/users/yes'
+import { type Given, givenBetween } from '#shared/users/approvals'
 import type { OpenBasket } from '../../stores/baskets'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'

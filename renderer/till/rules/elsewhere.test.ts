@@ -6,7 +6,7 @@ import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { elsewhere } from './elsewhere'
 import type { Offer } from './offers'
-import { requestOf } from './wishes'
+import { requestOf } from './requests'
 
 const event = { eventId: 'event' } as Event
 const adult = { priceType: 'adult', name: 'Adult', priceMinor: 10_00 }

@@ -1,11 +1,11 @@
 import type { TicketType } from '#shared/events/event'
 import { bestGroups, leftOf } from '#shared/selling/best-available'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 import { named } from '../../ui/text'
 import { type Offer, placesOf } from './offers'
 import type { PlaceId } from './places'
 import { seatedParts } from './seat-parts'
-import type { TicketRequest } from './wishes'
+import type { TicketRequest } from './requests'
 
 /** An alternative to a wish that cannot be met. */
 export interface Elsewhere extends TicketRequest {

@@ -1,6 +1,6 @@
 import { canBeTaken } from '#shared/selling/occupancy'
 import { areaOf, labelOf, rowOf, seatAt } from '../../seat-plan/plan'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 import type { PlaceId } from './places'
 
 type SeatedEvent = Pick<PlannedInventory, 'event' | 'areas' | 'plan'>

@@ -2,7 +2,7 @@ import type { Inventory } from '#shared/events/contract'
 import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
 import { countSlots, slotState } from '#shared/selling/occupancy'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
 export interface Offer {

@@ -2,7 +2,7 @@ import type { SeatedPart } from '#shared/selling/best-available'
 import { canBeTaken, slotState } from '#shared/selling/occupancy'
 import { freeOfRivals } from '#shared/selling/rivals'
 import { sectionOf } from '../../seat-plan/section'
-import type { PlannedInventory } from '../../stores/house'
+import type { PlannedInventory } from '../../stores/inventory'
 import type { PlaceId } from './places'
 
 /**

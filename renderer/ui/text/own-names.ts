@@ -1,4 +1,4 @@
-import { namesIn, type OwnName } from '#shared/base/house-languages'
+import { namesIn, type OwnName } from '#shared/base/venue-languages'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogue, language } from './language'
 

@@ -1,7 +1,7 @@
 import { folded } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
-import type { VenuePerformance } from '../house-terms'
+import type { VenuePerformance } from '../venue-terms'
 import type { Reading } from './reading'
 import { areAlike } from './tickets/performances'
 

@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
 import type { Entries } from '../entries'
-import type { VenueTerms } from '../house-terms'
+import type { VenueTerms } from '../venue-terms'
 import { csvOf } from './write'
 
 /** A ZIP archive with a CSV file for each kind. */

@@ -1,4 +1,4 @@
-import type { VenueArea } from '../house-terms'
+import type { VenueArea } from '../venue-terms'
 
 /** Each question that a file can leave open, with its answers. The first is the usual one. */
 export const answersTo = {

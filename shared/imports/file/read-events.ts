@@ -1,7 +1,7 @@
 import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
 import type { Entry } from '../entries'
-import type { VenueLayout } from '../house-terms'
+import type { VenueLayout } from '../venue-terms'
 import { askAboutChanges } from './changed-dates'
 import { hasTime, isDate, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'

@@ -1,6 +1,6 @@
 import { joined } from '../../base/folded'
 import type { Entry } from '../entries'
-import type { VenueLayout } from '../house-terms'
+import type { VenueLayout } from '../venue-terms'
 import { minorIn } from './cells'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'

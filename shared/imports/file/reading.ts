@@ -1,5 +1,5 @@
 import { countryOfTimeZone } from '../../base/countries'
-import type { VenueTerms } from '../house-terms'
+import type { VenueTerms } from '../venue-terms'
 import {
   type Answers,
   type AnswerTo,

@@ -1,6 +1,6 @@
 import { sum } from '../../orders/worth'
 import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
-import type { VenueTerms } from '../house-terms'
+import type { VenueTerms } from '../venue-terms'
 import type { Match } from './column-looks'
 import { missingFields, systemOf, unreadColumns } from './columns'
 import { type DateOrder, ordersIn } from './dates'

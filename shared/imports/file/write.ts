@@ -4,7 +4,7 @@ import { amountText } from '../../base/money'
 import type { Purpose } from '../../customers/profile'
 import type { Entries, Entry, Kind } from '../entries'
 import { priceHeading } from '../entries'
-import type { VenueTerms } from '../house-terms'
+import type { VenueTerms } from '../venue-terms'
 import { performanceOf, placeOf } from './tickets/names'
 
 type Cell = string | number | undefined

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { keyspace } from '../../../keyspace'
-import { stepOn } from '../../../testing/goods-house'
+import { stepOn } from '../../../testing/goods-venue'
 import { broughtOf, type Importing } from '../../../testing/importing'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'
 import { answerOf } from '../../testing'

@@ -7,7 +7,7 @@ import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import { commandActor } from '../../trail'
 import type { Kind } from '../kind'
-import { withImports } from './house'
+import { withImports } from './venue'
 
 const help = `export ${kinds.join('|')} FILE writes a CSV file that import reads. export everything FILE writes them all, as a ZIP archive.`
 

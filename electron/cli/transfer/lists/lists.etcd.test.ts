@@ -10,7 +10,7 @@ import { type Foyer, refusalOf } from '../../../testing/foyer'
 import { openHall } from '../../../testing/hall'
 import { type Importing, startImporting } from '../../../testing/importing'
 import { quietLog } from '../../../testing/log'
-import { holdSingle } from '../../../testing/season-house'
+import { holdSingle } from '../../../testing/season-venue'
 import { cash, newSale } from '../../../testing/terminal'
 import { answerOf } from '../../testing'
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { openSmallVenue } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/venue'
 import type { Importing } from '../../../testing/importing'
 import { openOldSystem } from '../../../testing/old-system'
 import { ticketImportsForEachTest } from '../../../testing/ticket-imports'

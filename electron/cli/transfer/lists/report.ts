@@ -10,7 +10,7 @@ import {
 } from '#shared/imports/file/as-read'
 import { proofOf, rejectedOf, totalOf, unlistedOf } from '#shared/imports/file/outcome'
 import type { Understood } from '#shared/imports/file/understand'
-import type { VenueTerms } from '#shared/imports/house-terms'
+import type { VenueTerms } from '#shared/imports/venue-terms'
 import { formatMoney } from '#shared/languages/en/format'
 import { importsText as text } from '#shared/languages/en/imports'
 import { harmless, type Imported } from '../kind'

@@ -7,7 +7,7 @@ import { type HallPlan, seatsIn } from '#shared/halls/plan'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import type { Kind } from '../kind'
-import { named, namesOf, type PlanTarget, withVenue } from './house'
+import { named, namesOf, type PlanTarget, withVenue } from './venue'
 
 const writers: Record<string, (plan: HallPlan, name: string, venue: PlanTarget) => string> = {
   '.csv': (plan, _, { words }) => csvOf(plan, words.format.decimalMark),

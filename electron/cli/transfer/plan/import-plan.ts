@@ -12,7 +12,7 @@ import { whyNot } from '../../file-argument'
 import type { Imported, Kind } from '../kind'
 import { notSetUp } from '../with-replica'
 import { type PlanFlags, planFlags, planOptions } from './flags'
-import { type PlanTarget, withVenue } from './house'
+import { type PlanTarget, withVenue } from './venue'
 import { obstaclesOf, refusedReport, reportOf } from './report'
 import { store, targetOf } from './store'
 

@@ -8,7 +8,7 @@ import { ClusterFailure } from '../../../cluster/model'
 import { CommandFailure } from '../../command'
 import { commandActor } from '../../trail'
 import type { PlanFlags } from './flags'
-import { type Layout, named, namesOf, type PlanTarget } from './house'
+import { type Layout, named, namesOf, type PlanTarget } from './venue'
 
 /** The layout that a file goes into. It and its hall may not exist yet. */
 export interface Target extends Input<'halls', 'create'> {

@@ -10,7 +10,7 @@ import { ensureBuilt, inBuild } from '../../../testing/built'
 import { told } from '../../../testing/told'
 import { countOf } from '../flags'
 import { besideInWords, besideResult, type Round } from './beside-report'
-import { type AgedVenue, fillVenue } from './houses'
+import { type AgedVenue, fillVenue } from './venues'
 import { openCounter, withTill } from './running-till'
 
 /** A rush at several counters. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Invocation } from '../../../cli/command'
 import { ensureBuilt } from '../../../testing/built'
 import { countOf } from '../flags'
-import { type AgedVenue, fillVenue } from './houses'
+import { type AgedVenue, fillVenue } from './venues'
 import { type Measured, yearsInWords, yearsResult } from './report'
 import { startAndSell } from './start'
 

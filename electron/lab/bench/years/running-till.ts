@@ -9,7 +9,7 @@ import { inBuild } from '../../../testing/built'
 import { told } from '../../../testing/told'
 import { openWindow } from '../../../testing/window'
 import { pidsWith } from '../process-costs'
-import type { AgedVenue } from './houses'
+import type { AgedVenue } from './venues'
 
 /** Starts the built till of a house with its three nodes, runs `work` as its admin, and ends them all. */
 export async function withTill<T>(

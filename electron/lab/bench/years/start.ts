@@ -8,7 +8,7 @@ import { clientUrl } from '../../../cluster/local/node-arguments'
 import { waitForQuorum } from '../../../cluster/local/quorum'
 import { told } from '../../../testing/told'
 import { ownBytes, pidsWith } from '../process-costs'
-import { type AgedVenue, pastSeed } from './houses'
+import { type AgedVenue, pastSeed } from './venues'
 import { openCounter, withTill } from './running-till'
 
 /** One start of a house. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { newId } from '#shared/base/ids'
 import type { Random } from '../../../services/demonstration/house/random'
-import { programAt } from '../../../testing/api-house'
+import { programAt } from '../../../testing/api-venue'
 import type { World } from '../checker/world'
-import { venue } from '../house'
+import { venue } from '../venue'
 import type { Call } from './history'
 import type { Till } from './tills'
 

@@ -2,7 +2,7 @@ import type { Input } from '#shared/contract/service'
 import { keyspace } from '../../../keyspace'
 import type { RefundMethod } from '../../../services/selling/changes'
 import { cash } from '../../../testing/terminal'
-import { venue } from '../house'
+import { venue } from '../venue'
 import type { Window } from './window'
 
 type Tender = Input<'selling', 'commit'>['payments'][number]

@@ -6,7 +6,7 @@ import { stateOf } from '../../../replica'
 import type { Random } from '../../../services/demonstration/house/random'
 import type { Clock } from '../../../terminal/clock'
 import type { TestTerminal } from '../../../testing/terminal'
-import { venue } from '../house'
+import { venue } from '../venue'
 import type { ChaosDoor } from './door'
 import type { Recorder } from './recorder'
 

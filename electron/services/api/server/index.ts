@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { ServerSettings } from '#shared/api/house-server'
+import type { ServerSettings } from '#shared/api/venue-server'
 import type { ServerState } from '#shared/api/server-contract'
 import type { Service } from '#shared/contract/service'
 import { readTypedPath } from '../../../platform/typed-path'

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { sellSeat } from '../../../testing/restored-trade'
-import { dayMs, startRestoringVenue, untilRecovered } from '../../../testing/restoring-house'
+import { dayMs, startRestoringVenue, untilRecovered } from '../../../testing/restoring-venue'
 
 it('drops the days that the oldest kept backup has, but none of the last eight weeks', async () => {
   await using venue = await startRestoringVenue()

@@ -1,7 +1,7 @@
 import { ClusterFailure } from '../../../cluster/model'
 import { keptIn } from '../../../data-folder'
 import { restoreEpochIn, settingOf } from '../../../replica'
-import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/background-job'
 import type { Uses } from '../../../terminal/uses'
 import { afterErasures } from '../../customers'
 import { keptForMs } from '../rotation'

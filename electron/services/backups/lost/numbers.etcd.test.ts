@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { openSmallVenue } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/venue'
 import { cash, held, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { requireOwnNumbers } from './numbers'

@@ -4,8 +4,8 @@ import { expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { checkFigures } from '../../../book-keeper'
-import { closeWith, openShift } from '../../../testing/drawer-house'
-import { aGift, holdSeats, stepOn } from '../../../testing/goods-house'
+import { closeWith, openShift } from '../../../testing/drawer-venue'
+import { aGift, holdSeats, stepOn } from '../../../testing/goods-venue'
 import { quietLog } from '../../../testing/log'
 import { admin } from '../../../testing/printing-till'
 import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
@@ -14,7 +14,7 @@ import {
   type RestoringTill,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-house'
+} from '../../../testing/restoring-venue'
 import { cash } from '../../../testing/terminal'
 
 const byGift = (code: string) => ({ payments: [{ method: 'gift' as const, amountMinor: 40_00, code }] })

@@ -20,7 +20,7 @@ import { admin } from '../../../testing/printing-till'
 import type { Expected } from '../../../testing/released/make-folder'
 import { unpacked } from '../../../testing/released/unpacked'
 import { sellSeat } from '../../../testing/restored-trade'
-import { missingAt, untilRecovered } from '../../../testing/restoring-house'
+import { missingAt, untilRecovered } from '../../../testing/restoring-venue'
 
 async function withNodeIn<T>(dataDir: string, work: (keys: Connection) => Promise<T>): Promise<T> {
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })

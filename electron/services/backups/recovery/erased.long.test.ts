@@ -9,7 +9,7 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-house'
+} from '../../../testing/restoring-venue'
 import { mailWrites } from '../../mail/outbox'
 
 const { user, email, stamp } = keyspace

@@ -1,7 +1,7 @@
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { fits, unchanged } from '../../../cluster/txn'
 import { restoreEpochKey } from '../../../keyspace'
-import type { Reading } from './era'
+import type { Reading } from './restore-epoch'
 
 export class RestoreEpochChanged extends ClusterFailure {
   constructor() {

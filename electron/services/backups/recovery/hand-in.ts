@@ -7,7 +7,7 @@ import { maxOps, put, unchanged } from '../../../cluster/txn'
 import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../keyspace'
 import { type Change, idOf, isPartOf } from '../changes/change'
 import type { ChangeJournal } from '../changes/journal'
-import type { Reading } from './era'
+import type { Reading } from './restore-epoch'
 
 const { handed, recovered, conflict } = keyspace
 

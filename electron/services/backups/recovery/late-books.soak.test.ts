@@ -4,8 +4,8 @@ import { lastDayOf, monthOf } from '#shared/reports/months'
 import { checkFigures } from '../../../book-keeper'
 import { storedAt } from '../../../book-keeper/stored'
 import { keyspace } from '../../../keyspace'
-import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
-import { stepOn } from '../../../testing/goods-house'
+import { closeWith, openShift, sellFor } from '../../../testing/drawer-venue'
+import { stepOn } from '../../../testing/goods-venue'
 import { quietLog } from '../../../testing/log'
 import { admin } from '../../../testing/printing-till'
 import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
@@ -16,10 +16,10 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-house'
+} from '../../../testing/restoring-venue'
 import { cash } from '../../../testing/terminal'
 import { readNow } from '../../../warehouse/read-now'
-import { readRestoreEpoch } from './era'
+import { readRestoreEpoch } from './restore-epoch'
 
 const byCard = { payments: [{ method: 'card' as const, amountMinor: 40_00 }] }
 const missing = (till: RestoringTill) => expect.poll(() => missingAt(till), untilRecovered)

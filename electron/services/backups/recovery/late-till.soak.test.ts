@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { makeKey, programAt, serveApi } from '../../../testing/api-house'
-import { closeWith, openShift, settlementAt } from '../../../testing/drawer-house'
+import { makeKey, programAt, serveApi } from '../../../testing/api-venue'
+import { closeWith, openShift, settlementAt } from '../../../testing/drawer-venue'
 import { firstOf } from '../../../testing/foyer'
 import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
 import {
@@ -11,7 +11,7 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-house'
+} from '../../../testing/restoring-venue'
 import { startAppProcess } from '../../../testing/started-process'
 import { cash } from '../../../testing/terminal'
 

@@ -5,7 +5,7 @@ import type { Log } from '../../../logging/log'
 import { changeOf } from '../changes/change'
 import { openChangeJournal } from '../changes/journal'
 import { noting } from '../changes/noting'
-import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './era'
+import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './restore-epoch'
 import { gated } from './gate'
 
 /** How long a command's first write waits for tills that are bringing changes back. */

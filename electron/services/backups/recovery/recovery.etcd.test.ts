@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { makeKey, newEvent, programAt, serveApi } from '../../../testing/api-house'
-import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-house'
+import { makeKey, newEvent, programAt, serveApi } from '../../../testing/api-venue'
+import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-venue'
 import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
-import { missingAt, startRestoringVenue, untilRecovered } from '../../../testing/restoring-house'
+import { missingAt, startRestoringVenue, untilRecovered } from '../../../testing/restoring-venue'
 import { cash } from '../../../testing/terminal'
 
 it('brings back every kind of change by itself, so that nothing can happen twice', async () => {

@@ -26,7 +26,7 @@ import {
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
 import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
-import type { Reading } from './era'
+import type { Reading } from './restore-epoch'
 import { fenced, RestoreEpochChanged } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'

@@ -7,8 +7,8 @@ import { reportNames } from '#shared/reports/reports'
 import { answerOf } from '../../../cli/testing'
 import { removePrefix } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-house'
-import { smallVenue } from '../../../testing/house'
+import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-venue'
+import { smallVenue } from '../../../testing/venue'
 import { admin } from '../../../testing/printing-till'
 import { booksOf, sellSeat, step } from '../../../testing/restored-trade'
 import {
@@ -18,7 +18,7 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-house'
+} from '../../../testing/restoring-venue'
 import { cash, inHundreds, newSale, seats } from '../../../testing/terminal'
 import { ticketcdData } from '../../../testing/ticketcd-data'
 

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isAnotherVenue, readVenueMarks, type VenueMarks } from '../../../audit/house-marks'
+import { isAnotherVenue, readVenueMarks, type VenueMarks } from '../../../audit/venue-marks'
 import type { Connection } from '../../../cluster/model'
 import { clusterFolder, keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
@@ -8,7 +8,7 @@ import { type Replica, restoreEpochIn } from '../../../replica'
 import { createSigner } from '../../codes'
 import { doneIn, journalName } from '../../selling'
 import { openChangeJournal } from '../changes/journal'
-import { readRestoreEpoch } from '../recovery/era'
+import { readRestoreEpoch } from '../recovery/restore-epoch'
 
 /** A data folder has one till for each house that it has been in, each in its own subfolder. */
 interface Folders {

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { RestorePreview } from '#shared/backups/restoring'
 import type { CheckedBackup } from '../../../audit/checker-process'
-import { isAnotherVenue, readAllSequences, type VenueInBackup } from '../../../audit/house-marks'
+import { isAnotherVenue, readAllSequences, type VenueInBackup } from '../../../audit/venue-marks'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { IntegrityCheckResult, IntegrityCheckState } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult, IntegrityCheckState } from '#shared/cluster/integrity-check-contract'
 import type { FromProver, IntegrityCheckPlan } from '../../../audit/prover'
 import type { Log } from '../../../logging/log'
 import { type OwnProcess, startProcess } from '../../../own-process'

@@ -1,6 +1,6 @@
 import type { TicketKeysOf } from '#shared/paper/contract'
 import type { ReplicaState } from '../../../replica'
-import type { Actor } from '../../../terminal/book'
+import type { Actor } from '../../../terminal/audit-log'
 import { type Clock, instantOf } from '../../../terminal/clock'
 import { type EditOptions, found } from '../../../terminal/edit-record'
 import { editTill } from '../../../terminal/till-record'

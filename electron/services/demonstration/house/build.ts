@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import type { Section, Venue } from '#shared/halls/venue'
 import { targetKey } from '#shared/reports/targets'
 import translatedNames from '../../../../resources/demo/names.json' with { type: 'json' }

@@ -6,7 +6,7 @@ import { isListed } from '#shared/events/event'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { Clock } from '../../../terminal/clock'
-import { type DoorVenue, noVenue, type Performance } from './house'
+import { type DoorVenue, noVenue, type Performance } from './venue'
 
 export interface ListedEntry {
   passages: Passage[]

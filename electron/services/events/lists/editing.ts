@@ -8,13 +8,13 @@ import {
   type ListChange,
   type ListEntry,
   type ListName,
-} from '#shared/events/house-lists'
+} from '#shared/events/venue-lists'
 import type { Compare } from '../../../cluster/model'
 import { formatVersions, keyspace, prefixEnd } from '../../../keyspace'
-import type { Actor } from '../../../terminal/book'
+import type { Actor } from '../../../terminal/audit-log'
 import { caughtUp } from '../../../terminal/caught-up'
 import { editRecord } from '../../../terminal/edit-record'
-import { raiseFor } from '../../../terminal/raise-level'
+import { raiseFor } from '../../../terminal/raise-format-version'
 import { editType } from '../edits'
 import { type KnownEvent, openEvents } from '../known-events'
 import type { MakingOptions } from '../making'

@@ -1,4 +1,4 @@
-import { keyOfEntry, type ListEntry, type ListName } from '#shared/events/house-lists'
+import { keyOfEntry, type ListEntry, type ListName } from '#shared/events/venue-lists'
 import type { UsedEntry } from '#shared/events/lists-contract'
 import { newIdFor } from '#shared/halls/ids'
 import type { KeyValue } from '../../../cluster/model'

@@ -1,5 +1,5 @@
 import { keyspace } from '../../../keyspace'
-import type { Actor, AuditLog } from '../../../terminal/book'
+import type { Actor, AuditLog } from '../../../terminal/audit-log'
 
 /** Notes in the audit trail who takes all customers' data out of the house. It comes before the data is read. */
 export const recordExport = (auditLog: AuditLog, { username: actor }: Actor) =>

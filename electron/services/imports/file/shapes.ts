@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { currencyDigits } from '#shared/base/currencies'
 import { typedPrice } from '#shared/base/money'
 import { event } from '#shared/events/event'
-import { listedNames } from '#shared/events/house-lists'
+import { listedNames } from '#shared/events/venue-lists'
 import { dateIn, type SlashOrder } from './dates'
 
 /** TickETCD stores none of these. */

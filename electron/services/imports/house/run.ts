@@ -5,7 +5,7 @@ import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import { packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
-import type { Actor, AuditLog } from '../../../terminal/book'
+import type { Actor, AuditLog } from '../../../terminal/audit-log'
 import { ImportFailure } from '../failure'
 import { batchesOf, type Unit } from './batches'
 

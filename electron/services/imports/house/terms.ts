@@ -1,4 +1,4 @@
-import { isSameName, type ListEntry } from '#shared/events/house-lists'
+import { isSameName, type ListEntry } from '#shared/events/venue-lists'
 import { sendUntilAnswered } from '../../../cluster/bulk'
 import type { Connection } from '../../../cluster/model'
 import { absent, put, unchanged } from '../../../cluster/txn'

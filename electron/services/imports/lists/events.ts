@@ -1,5 +1,5 @@
 import { folded } from '#shared/base/folded'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { newId } from '#shared/base/ids'
 import { localAt } from '#shared/base/local-time'
 import { isRefusal } from '#shared/contract/refusals'

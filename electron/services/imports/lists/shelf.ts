@@ -6,7 +6,7 @@ import type { Fate } from '#shared/imports/fates'
 import type { WhyStays } from '#shared/imports/staying'
 import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import type { Decoded } from '../../../keyspace'
-import type { Actor, Entry } from '../../../terminal/book'
+import type { Actor, Entry } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
 
 export type Parts = Uses<'connection' | 'replica' | 'auditLog' | 'clock'>

@@ -1,7 +1,7 @@
 import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
 import { catalogues } from '#shared/languages/all'
 import type { Replica } from '../../../replica'
-import { issuerOf, type PaperVenue, paperVenue } from './house'
+import { issuerOf, type PaperVenue, paperVenue } from './venue'
 import { type Signatures, zSignature } from './signatures'
 import { wordingOf } from './wording'
 

@@ -1,7 +1,7 @@
 import { keptGoods } from '#shared/codes/goods'
 import type { Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
-import type { PaperVenue } from './house'
+import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** The text of a gift card, or of a header slip, which has the same layout. */

@@ -4,7 +4,7 @@ import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { GiftPaper } from './gift'
-import type { PaperVenue } from './house'
+import type { PaperVenue } from './venue'
 import { whereabouts } from './places'
 import { wordingOf } from './wording'
 

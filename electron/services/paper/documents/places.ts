@@ -1,6 +1,6 @@
 import { byLabel, seatOf } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
-import type { PaperVenue } from './house'
+import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** Where the places of some tickets are: `Stalls, row F: 9, 10 · row G: 1`, or the name of a standing area. */

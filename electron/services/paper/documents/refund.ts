@@ -7,7 +7,7 @@ import { taxOn } from '#shared/orders/taxes'
 import { flowsOf, takenIn } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { type BillPaper, common, uncountedItemsOf } from './bill'
-import type { PaperVenue } from './house'
+import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /**

@@ -3,7 +3,7 @@ import type { Closing } from '#shared/drawers/report'
 import type { Order } from '#shared/orders/order'
 import { type Signature, signedName } from '#shared/signing/signing'
 import { ClusterFailure } from '../../../cluster/model'
-import type { PaperVenue } from './house'
+import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 export interface Signatures {

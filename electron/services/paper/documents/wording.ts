@@ -1,6 +1,6 @@
-import { languageFor, namesIn } from '#shared/base/house-languages'
+import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
-import type { PaperVenue } from './house'
+import type { PaperVenue } from './venue'
 
 /** The words and formats of a paper, in its language. Dates are on the house's clock. */
 export function wordingOf({ language, languages, timeZone }: PaperVenue) {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import jsQR from 'jsqr'
 import { describe, expect, it, vi } from 'vitest'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { createSigner, newPrivateKey, verifyTicket } from '../../codes/tickets/signature'
 import { invoicePaper, receiptPaper } from '../documents/bill'

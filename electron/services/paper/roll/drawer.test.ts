@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import type { Language } from '#shared/base/language'
 import { drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
 import { blinded, type Closing, type Section } from '#shared/drawers/report'

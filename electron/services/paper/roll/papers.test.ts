@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { createDecoder, createRealTimeDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'

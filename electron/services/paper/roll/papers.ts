@@ -1,7 +1,7 @@
 import { noRow } from '#shared/halls/place-label'
 import type { BillPaper } from '../documents/bill'
 import type { GiftPaper } from '../documents/gift'
-import type { PaperVenue } from '../documents/house'
+import type { PaperVenue } from '../documents/venue'
 import type { TicketPaper } from '../documents/ticket'
 import { footOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'

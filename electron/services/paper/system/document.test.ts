@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import type { TicketLine } from '#shared/orders/order'
 import type { SystemPaper } from '#shared/paper/system-printer'
 import { printedPages } from '../../../testing/printed-pdf'

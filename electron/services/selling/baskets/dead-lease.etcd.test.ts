@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openSmallVenue } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/venue'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { ClusterFailure, type Connection, type Txn } from '../../../cluster/model'
-import { openSmallVenue } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/venue'
 import { eventually } from '../../../testing/patience'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'

@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import type { FaultProxy } from '../../../testing/fault-proxy'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }

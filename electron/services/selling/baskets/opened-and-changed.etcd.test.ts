@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
-import { openSmallVenue, smallVenue } from '../../../testing/house'
+import { openSmallVenue, smallVenue } from '../../../testing/venue'
 import { newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 

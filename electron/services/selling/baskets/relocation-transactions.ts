@@ -3,7 +3,7 @@ import type { Op } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
 import { claimKey, claimTextsOf, formatVersions, keyspace, type StoredBasket } from '../../../keyspace'
 import { type Replica, venueFormatVersion } from '../../../replica'
-import type { AdministrativeStep } from '../../../terminal/book'
+import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /** A step on a basket without its audit record, which `administer` puts beside it in the same transaction. */
 type BasketStep = Omit<AdministrativeStep, 'entry'>

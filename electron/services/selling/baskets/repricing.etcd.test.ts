@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 import type { Approved } from '../seller'
 

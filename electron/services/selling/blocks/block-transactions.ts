@@ -13,7 +13,7 @@ import {
   type StoredBasket,
 } from '../../../keyspace'
 import type { NeededFree, Versioned } from '../../../replica'
-import type { AdministrativeStep } from '../../../terminal/book'
+import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /*
  * The transactions of blocks. A block owns itself: whoever makes one compares that the claim is absent, whoever

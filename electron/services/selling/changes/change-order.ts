@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
-import type { SaleSummary } from '#shared/selling/deal'
+import type { SaleSummary } from '#shared/selling/sale-summary'
 import { ClusterFailure, type KeyValue, type Txn } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'

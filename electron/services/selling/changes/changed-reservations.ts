@@ -14,7 +14,7 @@ import { goodsMinor, isSamePlace, withLinesInstead } from '#shared/orders/order-
 import { besideCards, seasonTicketsIn } from '#shared/seasons/card'
 import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
 import { largestGroup } from '#shared/selling/group'
-import { isComp } from '#shared/users/yes'
+import { isComp } from '#shared/users/approvals'
 import { keyspace } from '../../../keyspace'
 import { keptOf, type ReplicaState } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'

@@ -5,8 +5,8 @@ import { capturedMinor, paidPricesMinor, returnedMinor } from '#shared/orders/or
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { hallTicket, openHall } from '../../../testing/hall'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 /*

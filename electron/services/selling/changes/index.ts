@@ -1,7 +1,7 @@
 import type { ProcedureName, Service } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
 import type { Order, Place, StepId } from '#shared/orders/order'
-import { agoMs } from '../../../terminal/house-clock'
+import { agoMs } from '../../../terminal/venue-clock'
 import type { TerminalParts } from '../../../terminal/uses'
 import { type AgoMs, changeLimits } from '../../settings'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'

@@ -2,8 +2,8 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const { eventId, hall } = smallVenue

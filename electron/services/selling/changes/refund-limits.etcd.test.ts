@@ -3,8 +3,8 @@ import { newId } from '#shared/base/ids'
 import { capturedMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const { eventId, hall } = smallVenue

@@ -1,7 +1,7 @@
 import type { Action, OrderActionName } from '#shared/contract/actions'
 import type { Refusal } from '#shared/contract/refusals'
 import type { Order, OrderStep, Payment } from '#shared/orders/order'
-import type { StepName } from '#shared/users/yes'
+import type { StepName } from '#shared/users/approvals'
 import type { KeyValue, Op } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../keyspace'

@@ -4,7 +4,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { checkFigures } from '../../../book-keeper'
-import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-house'
+import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-venue'
 import { quietLog } from '../../../testing/log'
 import { newSale, seats } from '../../../testing/terminal'
 

@@ -7,8 +7,8 @@ import type { Till } from '#shared/selling/contract'
 import type { Txn } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 /*

@@ -2,8 +2,8 @@ import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { cutTornLine, linesOf, openJournalFile } from '../../../files/journal-file'
 import type { Log } from '../../../logging/log'
-import type { LastNumbers, TrailMark } from '../../../terminal/book'
-import { movesCash } from './deals'
+import type { LastNumbers, TrailMark } from '../../../terminal/audit-log'
+import { movesCash } from './sale-summaries'
 import {
   type Begun,
   type BegunStep,

@@ -1,7 +1,7 @@
 import { keepNewest } from '#shared/base/keep-newest'
 import type { Order } from '#shared/orders/order'
-import type { SaleSummary } from '#shared/selling/deal'
-import type { LastNumbers, TrailMark } from '../../../terminal/book'
+import type { SaleSummary } from '#shared/selling/sale-summary'
+import type { LastNumbers, TrailMark } from '../../../terminal/audit-log'
 
 /**
  * `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome.

@@ -1,6 +1,6 @@
 import { put, unchanged } from '../../../cluster/txn'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
-import { type BackgroundJob, backgroundJob } from '../../../terminal/duty'
+import { type BackgroundJob, backgroundJob } from '../../../terminal/background-job'
 import type { Kept } from '../../../terminal/kept'
 import type { TerminalParts, Uses } from '../../../terminal/uses'
 import { keepingTxn, keptFor } from '../lost-places'

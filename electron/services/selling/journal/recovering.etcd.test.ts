@@ -6,7 +6,7 @@ import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
-import { openSmallVenue } from '../../../testing/house'
+import { openSmallVenue } from '../../../testing/venue'
 import { cash, newSale, seats, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 

@@ -8,7 +8,7 @@ import { ticketCharges } from '#shared/selling/charges'
 import type { Wanted } from '#shared/selling/contract'
 import { largestGroup } from '#shared/selling/group'
 import { slotState } from '#shared/selling/occupancy'
-import { isComp } from '#shared/users/yes'
+import { isComp } from '#shared/users/approvals'
 import { keyspace } from '../../../keyspace'
 import {
   type AreaState,

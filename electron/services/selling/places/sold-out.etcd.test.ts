@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { TestCluster } from '../../../testing/cluster'
-import { openSmallVenue, smallVenue } from '../../../testing/house'
+import { openSmallVenue, smallVenue } from '../../../testing/venue'
 import { cash, newSale, standing, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 

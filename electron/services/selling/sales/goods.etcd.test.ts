@@ -5,8 +5,8 @@ import type { TerminalClient } from '#shared/contract/index'
 import { goodsMinor, openCard } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
 import { keyspace, releaseFormatVersion, versionOf } from '../../../keyspace'
-import { readFormatVersion } from '../../../terminal/house-level'
-import { closeWith, drawersWhen, openShift, sellFor } from '../../../testing/drawer-house'
+import { readFormatVersion } from '../../../terminal/format-version'
+import { closeWith, drawersWhen, openShift, sellFor } from '../../../testing/drawer-venue'
 import {
   aGift,
   aProgramme,
@@ -14,7 +14,7 @@ import {
   programme,
   startGoodsVenue,
   stepOn,
-} from '../../../testing/goods-house'
+} from '../../../testing/goods-venue'
 import { enrolOlderTill } from '../../../testing/older-till'
 import { cash } from '../../../testing/terminal'
 

@@ -4,9 +4,9 @@ import { isRefusal } from '#shared/contract/refusals'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { systemClock } from '../../../terminal/clock'
-import { slowestClockMs } from '../../../terminal/house-clock'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { slowestClockMs } from '../../../terminal/venue-clock'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
 const { eventId, hall } = smallVenue

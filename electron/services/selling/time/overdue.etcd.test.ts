@@ -4,8 +4,8 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Released, Wanted } from '#shared/selling/contract'
 import { systemClock } from '../../../terminal/clock'
 import { buyingAt, newCustomerAt } from '../../../testing/buying'
-import { smallVenue } from '../../../testing/house'
-import { venueForEachTest } from '../../../testing/house-for-each-test'
+import { smallVenue } from '../../../testing/venue'
+import { venueForEachTest } from '../../../testing/venue-for-each-test'
 import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
 
 const hourMs = 3_600_000

@@ -1,4 +1,4 @@
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
 import { settingOf, venueCharges } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'

@@ -3,7 +3,7 @@ import { ensureBuilt } from '../../../testing/built'
 import { mayMakeNetworks } from '../../../testing/computers/network'
 import { openVenueAt, Site } from '../../../testing/computers/site'
 import { until } from '../../../testing/computers/until'
-import { smallVenue } from '../../../testing/house'
+import { smallVenue } from '../../../testing/venue'
 import { cash, newSale, seats } from '../../../testing/terminal'
 
 it.skipIf(!mayMakeNetworks())(

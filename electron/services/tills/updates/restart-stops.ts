@@ -1,4 +1,4 @@
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 
 /** Whom a restart of this computer stops. `majority`: all tills, but only because another of the three voters is away. */
 export function restartStops(

@@ -13,7 +13,7 @@ import { choose } from '../state/basket'
 import { buy, reserve } from '../state/service'
 import { useVisit, useWelcome } from '../state/visit'
 import { momentOf, money, named, text } from '../words'
-import { repriced, without } from './wishes'
+import { repriced, without } from './requests'
 
 interface WithBasketProps {
   /** Stands above the basket, and keeps the panel open while the basket is empty. */

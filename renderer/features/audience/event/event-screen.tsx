@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { useState } from 'react'
 import { seatAt } from '../../../seat-plan/plan'
-import type { PlannedInventory } from '../../../stores/house'
+import type { PlannedInventory } from '../../../stores/inventory'
 import { WithBasket } from '../basket/basket-panel'
 import { Choices, Empty, Heading, Key, Sheet } from '../parts/controls'
 import { go } from '../state/visit'
@@ -13,7 +13,7 @@ import { SeatList } from './seat-list'
 import { SeatMap } from './seat-map'
 import { toggleSeat } from './seats'
 import { areSideBySide } from './side-by-side'
-import { useInventory, useSale } from './use-house'
+import { useInventory, useSale } from './use-inventory'
 import { WaitingList } from './waiting-list'
 
 export function EventScreen({ eventId }: { eventId: string }) {

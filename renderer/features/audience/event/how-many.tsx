@@ -1,12 +1,12 @@
 import type { TicketType } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
 import { priceFor } from '../../../till/rules/offers'
-import { withBest } from '../basket/wishes'
+import { withBest } from '../basket/requests'
 import { Key } from '../parts/controls'
 import { choose } from '../state/basket'
 import { useWelcome } from '../state/visit'
 import { money, named, text } from '../words'
-import type { Sale } from './use-house'
+import type { Sale } from './use-inventory'
 
 const counts = [1, 2, 3, 4, 5]
 

@@ -1,11 +1,11 @@
 import { Minus, Plus } from 'lucide-react'
 import type { Price } from '#shared/events/event'
 import { classes } from '../../../ui/classes'
-import { linesAt, withMore, without } from '../basket/wishes'
+import { linesAt, withMore, without } from '../basket/requests'
 import { cardLook, Key } from '../parts/controls'
 import { choose } from '../state/basket'
 import { money, named, text } from '../words'
-import type { Sale, Stock } from './use-house'
+import type { Sale, Stock } from './use-inventory'
 
 interface PricesProps {
   sale: Sale

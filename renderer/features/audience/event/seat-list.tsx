@@ -6,7 +6,7 @@ import { labelOf, type PlanRow, seatAt } from '../../../seat-plan/plan'
 import { Empty, Key, Picker } from '../parts/controls'
 import { money, named, text } from '../words'
 import { isOpen, noteOn, type SeatsProps, ticketFor } from './seats'
-import type { Sale } from './use-house'
+import type { Sale } from './use-inventory'
 
 const seatsOf = ({ first, count }: PlanRow) => Array.from({ length: count }, (_, place) => first + place)
 

@@ -15,7 +15,7 @@ import { useWindow } from '../state/visit'
 import { money, named, text } from '../words'
 import { Swatch } from './prices'
 import type { SeatsProps } from './seats'
-import type { Sale } from './use-house'
+import type { Sale } from './use-inventory'
 
 /** The hit radius of a touch around a seat's centre, in pitches. */
 const hitReach = 0.7

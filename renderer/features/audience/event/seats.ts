@@ -2,10 +2,10 @@ import { look } from '../../../seat-map/occupancy/looks'
 import { areaOf, marksOf, seatKinds } from '../../../seat-plan/plan'
 import { priceFor } from '../../../till/rules/offers'
 import { catalogue } from '../../../ui/text/language'
-import { toggled } from '../basket/wishes'
+import { toggled } from '../basket/requests'
 import { choose } from '../state/basket'
 import { named } from '../words'
-import type { Sale } from './use-house'
+import type { Sale } from './use-inventory'
 
 export interface SeatsProps {
   sale: Sale

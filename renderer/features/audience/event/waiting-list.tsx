@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { CustomerWaitingListEntry } from '#shared/audience/contract'
-import { placesAtMost } from '#shared/waiting/wish'
+import { placesAtMost } from '#shared/waiting/entry'
 import { classes } from '../../../ui/classes'
 import { confirmOwnAddress } from '../account/steps'
 import { cardLook, Key, Picker } from '../parts/controls'

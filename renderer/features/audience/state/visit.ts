@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { AudienceWelcome, GuestBasket, GuestOrder, Visit } from '#shared/audience/contract'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { knownLanguage, type Language } from '#shared/base/language'
 import type { TerminalClient } from '#shared/contract/index'
 import { isCallFailure, terminal } from '../../../transport'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import { copy, leader, topologyOf } from '../../computers/example-houses'
+import { copy, leader, topologyOf } from '../../computers/example-topologies'
 import { happened, happenedToComputers } from './happened'
 
 const status = (phase: TerminalStatus['phase'], silent: string[] = []): TerminalStatus => ({

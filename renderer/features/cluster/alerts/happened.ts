@@ -1,6 +1,6 @@
 import { stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { appText } from '../../../ui/text'
 import { holdersOf } from '../../computers/holders'
 import { warningsOf } from './warnings'

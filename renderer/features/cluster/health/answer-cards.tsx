@@ -14,7 +14,7 @@ import { classes } from '../../../ui/classes'
 import { healthText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { type Answer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
-import { inComputers } from './house-answers'
+import { inComputers } from './venue-answers'
 
 const grounds: Record<Answer['tone'], string> = {
   neutral: 'border-line bg-surface',

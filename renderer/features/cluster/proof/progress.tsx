@@ -1,4 +1,4 @@
-import type { IntegrityCheckState } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckState } from '#shared/cluster/integrity-check-contract'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
 import { integrityCheckText as text } from '../../../ui/text/later'

@@ -2,7 +2,7 @@ import {
   type IntegrityCheckResult,
   type IntegrityCheckState,
   integrityCheckTopics,
-} from '#shared/cluster/proof-contract'
+} from '#shared/cluster/integrity-check-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { useUndecided } from '../../../stores/use-undecided'
 import { Card } from '../../../ui/card'

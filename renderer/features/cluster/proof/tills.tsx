@@ -1,4 +1,4 @@
-import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { integrityCheckText as text } from '../../../ui/text/later'

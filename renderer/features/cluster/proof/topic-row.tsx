@@ -4,7 +4,7 @@ import type {
   IntegrityCheckResult,
   IntegrityCheckTopic,
   IntegrityCheckViolation,
-} from '#shared/cluster/proof-contract'
+} from '#shared/cluster/integrity-check-contract'
 import { keyPath, orderPath } from '../../../ui/paths'
 import { worded } from '../../../ui/text'
 import { integrityCheckText as text } from '../../../ui/text/later'

@@ -1,6 +1,6 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
 import { statusOf } from '#shared/backups/left-open'
-import type { IntegrityCheckResult } from '#shared/cluster/proof-contract'
+import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
 import { leftOpenText, integrityCheckText as text } from '../../../ui/text/later'
 
 const looks = {

@@ -1,4 +1,4 @@
-import type { VenueComputer } from '#shared/computers/house'
+import type { VenueComputer } from '#shared/computers/topology'
 
 /** A computer with a node, or one whose node is due. */
 export const holdsData = ({ role, node }: VenueComputer): boolean => role !== 'till' || node !== undefined

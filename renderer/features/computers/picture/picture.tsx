@@ -1,4 +1,4 @@
-import type { Topology, VenueComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/topology'
 import { archesOver, holdsData, type Wire, wiresBetween } from './links'
 import { Tile } from './tile'
 

@@ -1,5 +1,5 @@
 import { Crown, Database, Monitor, MonitorOff } from 'lucide-react'
-import type { Topology, VenueComputer } from '#shared/computers/house'
+import type { Topology, VenueComputer } from '#shared/computers/topology'
 import { useTimeZone } from '../../../stores/terminal'
 import type { Tone } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Stop } from '#shared/computers/house'
+import type { Stop } from '#shared/computers/topology'
 import { setRepair, useComputers } from '../../../stores/computers'
 import { setRestoreGuide } from '../../../stores/restore-guide'
 import { useTimeZone } from '../../../stores/terminal'

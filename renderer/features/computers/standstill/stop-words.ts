@@ -1,4 +1,4 @@
-import type { Stop } from '#shared/computers/house'
+import type { Stop } from '#shared/computers/topology'
 import { dayAndTime } from '../../../ui/dates'
 import { standstillText } from '../../../ui/text/later'
 import { withLocalNetwork } from '../../../ui/text/till-system'

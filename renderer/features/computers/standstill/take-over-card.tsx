@@ -1,4 +1,4 @@
-import type { Topology } from '#shared/computers/house'
+import type { Topology } from '#shared/computers/topology'
 import { isRefusal } from '#shared/contract/refusals'
 import { setRepair } from '../../../stores/computers'
 import { useTimeZone } from '../../../stores/terminal'

@@ -1,4 +1,4 @@
-import type { Stop, Topology } from '#shared/computers/house'
+import type { Stop, Topology } from '#shared/computers/topology'
 import { useComputers } from '../../../stores/computers'
 import { useLasting } from '../../../ui/use-lasting'
 

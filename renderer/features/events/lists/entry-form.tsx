@@ -7,7 +7,7 @@ import {
   listEntry,
   listedNames,
   postalAddress,
-} from '#shared/events/house-lists'
+} from '#shared/events/venue-lists'
 import type { UsedEntry } from '#shared/events/lists-contract'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'

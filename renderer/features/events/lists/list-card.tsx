@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowUp, Pencil, Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { keyOfEntry, type ListChange, type ListName } from '#shared/events/house-lists'
+import { keyOfEntry, type ListChange, type ListName } from '#shared/events/venue-lists'
 import type { UsedEntry } from '#shared/events/lists-contract'
 import { terminal } from '../../../transport'
 import { IconButton } from '../../../ui/button'

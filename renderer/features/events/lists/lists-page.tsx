@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { ListName } from '#shared/events/house-lists'
+import type { ListName } from '#shared/events/venue-lists'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Chip } from '../../../ui/chip'

@@ -1,4 +1,4 @@
-import type { ListEntry, PostalAddress } from '#shared/events/house-lists'
+import type { ListEntry, PostalAddress } from '#shared/events/venue-lists'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
 import { listsText } from '../../../ui/text/later'

@@ -1,6 +1,6 @@
 import { instantAt } from '#shared/base/local-time'
 import type { Event } from '#shared/events/event'
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import type { Scheduled } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { type Booking, isSameHall } from '#shared/events/schedule'

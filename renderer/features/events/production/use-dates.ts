@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Event } from '#shared/events/event'
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import type { Scheduled } from '#shared/events/make-events'
 import { overlapsOf } from '#shared/events/schedule'
 import { useTimeZone } from '../../../stores/terminal'

@@ -1,4 +1,4 @@
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import type { Catalogue } from '#shared/languages/index'
 import { useTerminal } from '../../../stores/terminal'
 import { saveFile } from '../../../ui/documents'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { navigate } from 'wouter/use-hash-location'
 import { isRefusal } from '#shared/contract/refusals'
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { TicketLine } from '#shared/orders/order'

@@ -5,7 +5,7 @@ import { personPath } from '../../../ui/paths'
 import { type Asked, filterOf } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 import { useAsked } from '../use-asked'
-import { useTelling, useVenueMoment } from '../use-house'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
 import { conditionsIn, listAddress } from './list-address'
 

@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
 import { csvFile } from '#shared/base/csv'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { taxTable } from '#shared/reports/tax-table'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'

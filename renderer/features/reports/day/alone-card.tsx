@@ -9,7 +9,7 @@ import { booksText, drawerText, dayPageText as text } from '../../../ui/text/lat
 import { useAction } from '../../../ui/use-action'
 import { valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { useTelling } from '../use-house'
+import { useTelling } from '../use-venue'
 import type { Day } from './figures'
 
 /** The refunds and the cash that cashiers gave out without a supervisor. A manager approves each. */

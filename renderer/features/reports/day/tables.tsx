@@ -3,7 +3,7 @@ import { markOf, safe } from '#shared/drawers/shift'
 import type { Taken } from '#shared/drawers/since-closing'
 import { valueInWords } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
-import { ConfirmPrompt } from '../../../ui/doubt'
+import { ConfirmPrompt } from '../../../ui/confirm-prompt'
 import {
   accountsText,
   booksText,
@@ -14,7 +14,7 @@ import {
 import { ReverseButton } from '../../drawers/reverse-button'
 import { moneyText, valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { useTelling } from '../use-house'
+import { useTelling } from '../use-venue'
 import { type Cards, cardsByTill, type Day, endsOf, machineDifferenceOf, withoutShift } from './figures'
 
 const { headings } = booksText

@@ -1,5 +1,5 @@
 import { daysOf, placeInDay } from '../rules/days'
-import { useTelling, useVenueMoment } from '../use-house'
+import { useTelling, useVenueMoment } from '../use-venue'
 
 /** In this many hours after a business day begins, a manager is still closing the day before. */
 const morningHours = 8

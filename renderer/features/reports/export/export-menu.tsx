@@ -10,7 +10,7 @@ import {
   Table2,
 } from 'lucide-react'
 import { useState } from 'react'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import type { FileEnding } from '#shared/base/saved-files'
 import type { ExportWords } from '#shared/languages/index'
 import type { ReportPage } from '#shared/reports/contract'

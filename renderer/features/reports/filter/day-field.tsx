@@ -5,7 +5,7 @@ import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
 import { readLastDay, readPastDay } from '../rules/past-day'
-import { useVenueMoment } from '../use-house'
+import { useVenueMoment } from '../use-venue'
 import { useStopOnce } from './use-stop-once'
 
 export interface DayFieldProps {

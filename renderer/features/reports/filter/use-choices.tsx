@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { useLatest } from '../../../ui/use-latest'
 import { type Programme, programmeOf } from '../rules/choices'
 import { daysOf } from '../rules/days'
-import { useTelling, useVenueMoment } from '../use-house'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf } from '../use-reports'
 
 export interface Choices extends Programme {

@@ -10,7 +10,7 @@ import { type PlainReport, pathOf } from '../pages'
 import { type Asked, addressOf } from '../rules/asked'
 import { shownIn } from '../rules/shown'
 import type { Telling } from '../rules/value-text'
-import { useVenueMoment } from '../use-house'
+import { useVenueMoment } from '../use-venue'
 import { rowsOf } from '../use-reports'
 import type { OverviewFigures } from './use-overview'
 

@@ -8,7 +8,7 @@ import { ordersOf } from '../production/runs'
 import { useRun } from '../production/use-run'
 import { columnOf, type ReportRow } from '../rules/table'
 import { valueText } from '../rules/value-text'
-import { useVenueMoment } from '../use-house'
+import { useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
 import { demandIn } from './demand'
 

@@ -5,7 +5,7 @@ import { useChoices } from '../filter/use-choices'
 import { chosenIn } from '../rules/choices'
 import { daysOf } from '../rules/days'
 import { useAsked } from '../use-asked'
-import { useTelling, useVenueMoment } from '../use-house'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
 import { type Run, runOf, runsOf, usualRun } from './runs'
 

@@ -1,7 +1,7 @@
 import type { Draft, Settlement } from '#shared/drawers/settlement'
 import { statementText as text } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
-import { useVenueMoment } from '../use-house'
+import { useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
 
 interface PaymentProps {

@@ -7,7 +7,7 @@ import { Kbd } from '../../../ui/kbd'
 import { seasonsText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { dateName } from '../words'
-import type { SeasonTicketDraft } from './use-wish'
+import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 

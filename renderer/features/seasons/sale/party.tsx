@@ -23,7 +23,7 @@ import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { toggleTool } from '../../selling/basket/basket-tool'
 import { Prices } from './prices'
-import type { SeasonTicketDraft } from './use-wish'
+import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const

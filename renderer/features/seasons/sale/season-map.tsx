@@ -2,13 +2,13 @@ import { useEffect, useMemo } from 'react'
 import { seatStates } from '#shared/seasons/contract'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { areaOf, seatAt, seatKinds } from '../../../seat-plan/plan'
-import { showInventory, useInventory, useSeatPlan } from '../../../stores/house'
+import { showInventory, useInventory, useSeatPlan } from '../../../stores/inventory'
 import { counterText } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { seatName } from '../../reports/seats/describe'
 import { SalesMap } from '../../reports/seats/sales-map'
 import { kindMarks, type SeatLook, seasonDrawing, seatLooks } from './drawing'
-import type { SeasonTicketDraft } from './use-wish'
+import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 

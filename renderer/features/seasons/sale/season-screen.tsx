@@ -17,7 +17,7 @@ import { Dates } from './dates'
 import { Party } from './party'
 import { SeasonMap } from './season-map'
 import { SeatField } from './seat-field'
-import { useRequest } from './use-wish'
+import { useRequest } from './use-request'
 
 const text = seasonsText.sale
 

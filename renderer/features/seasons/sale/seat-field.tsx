@@ -4,13 +4,13 @@ import { seatLabel } from '#shared/halls/place-label'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { seatStates } from '#shared/seasons/contract'
 import { areaOf, labelOf, rowOf } from '../../../seat-plan/plan'
-import { useSeatPlan } from '../../../stores/house'
+import { useSeatPlan } from '../../../stores/inventory'
 import { Button } from '../../../ui/button'
 import { controlLook } from '../../../ui/field'
 import { seasonsText } from '../../../ui/text/later'
 import { isWriting } from '../../../ui/use-field-takes-typing'
 import { seatName } from '../../reports/seats/describe'
-import type { SeasonTicketDraft } from './use-wish'
+import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 

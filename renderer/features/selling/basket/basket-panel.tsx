@@ -47,7 +47,7 @@ import { UndoStrip } from './undo-strip'
 
 const RecallList = loadedBeside('RecallList', () => import('./recall-list'))
 
-const ApprovalForm = loadedBeside('ApprovalForm', () => import('./yes-form'))
+const ApprovalForm = loadedBeside('ApprovalForm', () => import('./approval-form'))
 const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
 const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))
 const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))

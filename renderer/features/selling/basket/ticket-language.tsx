@@ -1,10 +1,10 @@
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { useIsAnswerKey } from '../../../ui/doubt'
+import { useIsAnswerKey } from '../../../ui/confirm-prompt'
 import { languagesText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
 

@@ -1,6 +1,6 @@
 import type { EventSummary } from '#shared/events/contract'
 import { useEvents } from '../../../stores/events'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import { hasBegun, nextInstead } from './begun'
 
 /** The event to offer when the event on the screen has begun. */

@@ -1,6 +1,6 @@
 import { CornerUpLeft } from 'lucide-react'
 import type { TicketLine } from '#shared/orders/order'
-import { useSeatPlan } from '../../../stores/house'
+import { useSeatPlan } from '../../../stores/inventory'
 import { useTimeZone } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { dayAndTime } from '../../../ui/dates'

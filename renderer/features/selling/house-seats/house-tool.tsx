@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { usualHoldRules } from '#shared/holds/rules'
 import { type BlockTerms, rangesOf, slotCount } from '#shared/selling/block'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import { basketActs, notify } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

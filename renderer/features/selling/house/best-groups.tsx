@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { bestGroups } from '#shared/selling/best-available'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import type { Offer } from '../../../till/rules/offers'
 import { mostAtOnce } from '../../../till/rules/picks'
 import { seatedParts } from '../../../till/rules/seat-parts'

@@ -1,7 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import { Armchair } from 'lucide-react'
 import { useState } from 'react'
-import type { InventoryFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { useSelling } from '../../../stores/use-selling'
 import { useTill } from '../../../till/page-till'
 import { classes } from '../../../ui/classes'

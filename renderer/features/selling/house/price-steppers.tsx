@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import { useId } from 'react'
-import type { InventoryFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { useSelling } from '../../../stores/use-selling'
 import { useCurrentBasket, useTill } from '../../../till/page-till'
 import type { Offer } from '../../../till/rules/offers'

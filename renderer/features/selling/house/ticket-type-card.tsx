@@ -1,5 +1,5 @@
 import type { TicketType } from '#shared/events/event'
-import type { InventoryFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { fullness, placesAvailability } from '../../../till/rules/availability'
 import type { Offer } from '../../../till/rules/offers'

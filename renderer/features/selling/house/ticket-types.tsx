@@ -1,4 +1,4 @@
-import type { InventoryFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { Kbd } from '../../../ui/kbd'
 import { counterText } from '../../../ui/text'
 import { useChoice } from '../choice'

@@ -1,5 +1,5 @@
 import { navigate } from 'wouter/use-hash-location'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import { tonightPath, withForm } from '../../../ui/paths'
 
 /** Leads from the counter to the form that puts somebody on its event's waiting list. */

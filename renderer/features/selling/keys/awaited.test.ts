@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { eventsOf, noEvents, useEvents } from '../../../stores/events'
-import { type PlannedInventory, useInventory } from '../../../stores/house'
+import { type PlannedInventory, useInventory } from '../../../stores/inventory'
 import { memoryStorage } from '../../../testing/memory'
 import { settled } from '../../../testing/scripted-selling'
 import { type Attempt, type LastSale, openSale } from '../../../till/payment/sale'

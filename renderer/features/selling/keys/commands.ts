@@ -1,6 +1,6 @@
 import { navigate } from 'wouter/use-hash-location'
 import { mayCall } from '#shared/users/roles'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import { useSession } from '../../../stores/session'
 import { sellingNow } from '../../../stores/use-selling'
 import { useBasketTool } from '../../../till/basket-tool'

@@ -1,6 +1,6 @@
 import { Clock } from 'lucide-react'
 import { whyNotOnSale } from '#shared/events/event'
-import type { InventoryFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'

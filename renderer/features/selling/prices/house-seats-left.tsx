@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { maySell, ruleOf, usualHoldRules } from '#shared/holds/rules'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import { useUser } from '../../../stores/session'
 import { tonightPath } from '../../../ui/paths'
 import { counterText } from '../../../ui/text'

@@ -1,6 +1,6 @@
 import { Users } from 'lucide-react'
 import type { Price } from '#shared/events/event'
-import type { InventoryFacts } from '../../../stores/house'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { useSelling } from '../../../stores/use-selling'
 import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
 import { countByPriceType } from '../../../till/rules/bill'

@@ -1,5 +1,5 @@
 import type { TicketLine } from '#shared/orders/order'
-import { useInventory } from '../../../stores/house'
+import { useInventory } from '../../../stores/inventory'
 import { useTill } from '../../../till/page-till'
 import { loadedLater } from '../../../ui/loaded-later'
 import { named } from '../../../ui/text'

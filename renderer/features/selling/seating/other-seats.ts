@@ -1,6 +1,6 @@
 import { isSamePlace } from '#shared/orders/order-rules'
 import { type BestGroup, bestGroups } from '#shared/selling/best-available'
-import type { PlannedInventory } from '../../../stores/house'
+import type { PlannedInventory } from '../../../stores/inventory'
 import type { PlaceId } from '../../../till/rules/places'
 import { seatedParts } from '../../../till/rules/seat-parts'
 

@@ -1,5 +1,5 @@
 import { navigate } from 'wouter/use-hash-location'
-import { allEnglish } from '#shared/base/house-languages'
+import { allEnglish } from '#shared/base/venue-languages'
 import { setUp } from '../../../stores/session'
 import { refreshWelcome } from '../../../stores/terminal'
 import { terminal } from '../../../transport'

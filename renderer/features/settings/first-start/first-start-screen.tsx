@@ -6,7 +6,7 @@ import { JoinForm } from '../../../ui/join-form'
 import { ComputerLanguage } from '../../../ui/language-select'
 import { joinText, restoreText, firstStartText as text } from '../../../ui/text/later'
 import { Countries } from './countries'
-import { DemoVenue } from './demo-house'
+import { DemoVenue } from './demo-venue'
 import { FirstAdminForm } from './first-admin-form'
 
 /** An empty cluster: the first admin is made here, the till joins a house, or the demonstration is loaded. */

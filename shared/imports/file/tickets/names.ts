@@ -1,6 +1,6 @@
 import { noRow } from '../../../halls/place-label'
 import type { Entry } from '../../entries'
-import type { VenueTerms } from '../../house-terms'
+import type { VenueTerms } from '../../venue-terms'
 
 type Sold = Entry<'tickets'>
 

@@ -1,7 +1,7 @@
 import { folded } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
 import type { Entry } from '../../entries'
-import type { VenueArea, VenuePerformance } from '../../house-terms'
+import type { VenueArea, VenuePerformance } from '../../venue-terms'
 import { hasTime, timeIn, withYear } from '../dates'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'

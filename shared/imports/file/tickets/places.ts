@@ -1,6 +1,6 @@
 import { folded, joined } from '../../../base/folded'
 import { type Entry, floorId } from '../../entries'
-import type { VenueArea } from '../../house-terms'
+import type { VenueArea } from '../../venue-terms'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
 import { type SeatSaid, seatsLike } from './seats'

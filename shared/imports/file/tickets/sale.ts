@@ -30,7 +30,7 @@ import {
   type sumFinder,
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
-import { needsOf, requestIn, rowWished } from './wishes'
+import { needsOf, requestIn, rowWished } from './requests'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>

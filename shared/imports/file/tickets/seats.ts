@@ -1,6 +1,6 @@
 import { folded, joined } from '../../../base/folded'
 import { noRow } from '../../../halls/place-label'
-import type { VenueArea, VenueRow, VenueTerms } from '../../house-terms'
+import type { VenueArea, VenueRow, VenueTerms } from '../../venue-terms'
 import { isMadeDate } from '../printed-codes'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'

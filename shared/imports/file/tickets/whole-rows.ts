@@ -1,5 +1,5 @@
 import { joined } from '../../../base/folded'
-import type { VenueArea, VenueTerms } from '../../house-terms'
+import type { VenueArea, VenueTerms } from '../../venue-terms'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { labelKey, type SeatSaid } from './seats'

@@ -1,4 +1,4 @@
-import type { ListName } from '../../../events/house-lists'
+import type { ListName } from '../../../events/venue-lists'
 import { counted } from '../format'
 
 /** Text for the pages that edit the venue's lists. */

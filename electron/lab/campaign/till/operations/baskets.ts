@@ -2,7 +2,7 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
-import { venue } from '../../house'
+import { venue } from '../../venue'
 import type { Told } from '../recorder'
 import {
   aBasket,

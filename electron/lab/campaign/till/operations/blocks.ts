@@ -2,7 +2,7 @@ import { newId } from '#shared/base/ids'
 import type { SlotRange } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../replica'
-import { venue } from '../../house'
+import { venue } from '../../venue'
 import { bestSeats, manager, newIds, type Window } from '../window'
 import type { Operation } from './operation'
 

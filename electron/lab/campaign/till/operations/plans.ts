@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { claimKey, keyspace } from '../../../../keyspace'
 import { asProposed } from '../../../../testing/moving'
-import { planOf, venue } from '../../house'
+import { planOf, venue } from '../../venue'
 import { hasPit, manager } from '../window'
 import type { Operation } from './operation'
 import { sellAtOnce } from './sales'

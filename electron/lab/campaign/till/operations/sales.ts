@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { type Order, ticketsMinor } from '#shared/orders/order'
 import type { SaleReceipt, Wanted } from '#shared/selling/contract'
 import { cash } from '../../../../testing/terminal'
-import { venue } from '../../house'
+import { venue } from '../../venue'
 import type { Told } from '../recorder'
 import { cardsFor, tendersFor } from '../tenders'
 import {

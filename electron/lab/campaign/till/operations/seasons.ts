@@ -1,4 +1,4 @@
-import { venue } from '../../house'
+import { venue } from '../../venue'
 import { newIds } from '../window'
 import { openBasket } from './baskets'
 import type { Operation } from './operation'

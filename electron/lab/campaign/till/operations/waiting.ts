@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../../keyspace'
 import { waitingListAt } from '../../../../services/selling'
-import { venue } from '../../house'
+import { venue } from '../../venue'
 import type { Window } from '../window'
 import type { Operation } from './operation'
 

@@ -2,7 +2,7 @@ import { grantLease } from '../etcd'
 import type { Keeps } from '../rules'
 import { type Basket, key, type State, type TerminalName, withTill } from '../state'
 import { dropTxn, freeTxn, holdTxn, moveTxn } from '../transactions'
-import { certainBasket, isIdle, type ModelRequest, plain, seats, send, typeOf } from './wish'
+import { certainBasket, isIdle, type ModelRequest, plain, seats, send, typeOf } from './request'
 
 /** The lease for a basket that is about to be opened. */
 function leaseForNewBasket(state: State, by: TerminalName): { state: State; lease: number } {

@@ -1,5 +1,5 @@
 export * from './baskets'
-export * from './house'
+export * from './venue'
 export * from './orders'
 export * from './sales'
-export type { ModelRequest } from './wish'
+export type { ModelRequest } from './request'

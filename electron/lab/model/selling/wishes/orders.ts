@@ -3,7 +3,7 @@ import type { Keeps } from '../rules'
 import { type Basket, key, type Matter, type Order, read, type State, type TerminalName } from '../state'
 import { exchangeTxn, looseVoucherTxn, operationTxn } from '../transactions'
 import { commit } from './sales'
-import { begun, certainBasket, isIdle, type ModelRequest, notice, send, timeIsOver } from './wish'
+import { begun, certainBasket, isIdle, type ModelRequest, notice, send, timeIsOver } from './request'
 
 /** Computes the order after an operation; undefined if the operation does not apply. */
 type Change = (

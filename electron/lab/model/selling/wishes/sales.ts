@@ -1,7 +1,7 @@
 import type { Keeps } from '../rules'
 import { type Basket, key, type Message, read, type State, type TerminalName, type Txn } from '../state'
 import { commitTxn, looseVoucherTxn, restOfGroupTxn, type Sale, sellAtOnceTxn } from '../transactions'
-import { begun, certainBasket, isIdle, type ModelRequest, notice, seats, send, typeOf } from './wish'
+import { begun, certainBasket, isIdle, type ModelRequest, notice, seats, send, typeOf } from './request'
 
 interface SaleRequest {
   voucher?: boolean

@@ -1,4 +1,4 @@
-import { isSameName } from '#shared/events/house-lists'
+import { isSameName } from '#shared/events/venue-lists'
 import type { Entry } from '#shared/imports/entries'
 import { packageLimits } from '#shared/seasons/package'
 import { allUnder } from '../../../../cluster/all-under'

@@ -8,7 +8,7 @@ import type { Connection } from '../../../../cluster/model'
 import { absent, put } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'
 import type { ReplicaState } from '../../../../replica'
-import { dayAt } from '../../../../terminal/house-day'
+import { dayAt } from '../../../../terminal/venue-day'
 
 /** How `enteredTickets` names a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { languageFor } from '#shared/base/house-languages'
+import { languageFor } from '#shared/base/venue-languages'
 import { seatOf } from '#shared/halls/place-label'
 import type { Entry } from '#shared/imports/entries'
 import { catalogues } from '#shared/languages/all'

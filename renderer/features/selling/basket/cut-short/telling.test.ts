@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { SaleSummary } from '#shared/selling/deal'
+import type { SaleSummary } from '#shared/selling/sale-summary'
 import { onTheDay } from '../../../../testing/on-the-day'
 import { tellingOf } from './telling'
 

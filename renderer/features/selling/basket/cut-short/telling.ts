@@ -1,5 +1,5 @@
 import type { CutShort } from '#shared/selling/contract'
-import type { SaleSummary, SaleSummaryPart } from '#shared/selling/deal'
+import type { SaleSummary, SaleSummaryPart } from '#shared/selling/sale-summary'
 import { performanceName } from '../../../../ui/dates'
 import { counterText, cutShortText as text } from '../../../../ui/text'
 import { moneyBackText } from '../money-back'

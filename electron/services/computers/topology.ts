@@ -1,0 +1,91 @@
+import type { RunBy } from '#shared/cluster/run-by'
+import type { Topology, VenueComputer } from '#shared/computers/topology'
+import { computerName } from '#shared/computers/name'
+import { formatVersions } from '../../keyspace'
+import type { ReplicaState } from '../../replica'
+
+export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
+
+/** What a till knows about its house without a keeper. */
+export interface Whereabouts {
+  runBy: RunBy
+  canSell: boolean
+  /** No node answers. */
+  isSilent: boolean
+  /** The network name of the computer that invited this one. */
+  inviter?: string | undefined
+  /** The ids of this till, and of the one that runs the nodes. */
+  own?: string | undefined
+  first?: string | undefined
+  /** This computer's address in the network of another one. */
+  addressNear?(other: string | undefined): string
+}
+
+/** @param shared what this computer's keeper says, if it has one */
+export function topologyOf(
+  shared: Topology | undefined,
+  tills: Tills | undefined,
+  at: Whereabouts,
+): Topology {
+  if (shared) {
+    // A till of this release that the keeper does not list was shut out, and its sign of life is about to end.
+    const isApart = ({ id, isOn }: VenueComputer) =>
+      isOn &&
+      (tills?.presences.get(id)?.level ?? 0) < formatVersions.changes &&
+      !shared.computers.some(({ till }) => till === id)
+    const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
+    // The keeper knows only where it has heard the others.
+    const address = at.addressNear?.(shared.computers.find(other => other.address)?.address)
+    const kept = shared.computers.map(own => (own.isThis ? { ...own, address } : own))
+    return {
+      ...shared,
+      computers: [...kept, ...apart.map(till => ({ ...till, isThroughFirst: true }))],
+    }
+  }
+  const first = at.runBy === 'this-till' ? at.own : (at.first ?? (tills && runnerIn(tills)))
+  const computers = tills ? tillsOf(tills, at, first) : []
+  const name = computers.find(({ till }) => till === first)?.name ?? at.inviter
+  return {
+    way: at.runBy === 'others' && first === undefined ? 'others' : 'one',
+    isShared: false,
+    canSell: at.canSell,
+    mayFail: 0,
+    votes: 1,
+    isChanging: false,
+    asksForVotes: false,
+    computers,
+    ...(at.runBy === 'inviting-till' &&
+      at.isSilent && { stop: { is: 'switch-on', names: name ? [name] : [], needed: 1 } }),
+  }
+}
+
+const runnerIn = ({ presences }: Tills) => [...presences].find(([, { runsNodes }]) => runsNodes)?.[0]
+
+function tillsOf(
+  { terminals, presences }: Tills,
+  at: Whereabouts,
+  first: string | undefined,
+): VenueComputer[] {
+  // A till without a journal was given up, or is only a part of the demonstration's past.
+  const counters = [...terminals.values()].filter(
+    ({ terminalId, hostedBy, comparedWith }) => !hostedBy && (comparedWith || presences.has(terminalId)),
+  )
+  // Without a node, the last signs of life say nothing about now.
+  const isOn = (till: string) => till === at.own || (!at.isSilent && presences.has(till))
+  const others = counters.map(({ terminalId }) => terminalId).filter(till => till !== first && isOn(till))
+  return counters
+    .sort((a, b) => a.terminalId.localeCompare(b.terminalId))
+    .map(({ terminalId: till, name, folder }) => ({
+      id: till,
+      name: computerName({ host: folder.split(':')[0] ?? folder, till, name }),
+      till,
+      isThis: till === at.own,
+      role: till === first ? 'voter' : 'till',
+      keepsData: till === first,
+      isOn: isOn(till),
+      version: presences.get(till)?.version,
+      node: till === first && !at.isSilent ? 'leads' : undefined,
+      reaches: first === undefined || !isOn(first) || !isOn(till) ? [] : till === first ? others : [first],
+      isThroughFirst: first !== undefined && till !== first,
+    }))
+}

@@ -1,0 +1,101 @@
+import { join } from 'node:path'
+import { backgroundJob } from '../../terminal/background-job'
+import type { OfflineServiceRoutes, OwnFiles } from '../../terminal/offline-service'
+import { decide, type Link } from './decide'
+import { DoorList } from './list'
+import { readList, writeList } from './list/file'
+import { createLooks } from './looks'
+import { openOwnScans } from './own-scans'
+import { keepPost, type Phones } from './post'
+import { type DoorParts, doorRoutes } from './routes'
+
+/** This till's door. It opens from the disk, and uses the cluster while there is one. */
+export interface Door extends DoorParts {
+  routes: OfflineServiceRoutes<'door'>
+  connect(link: Link | undefined): void
+  /** Writes the list to the disk. A failure goes to the log. */
+  save(): Promise<void>
+}
+
+export interface DoorOptions extends OwnFiles {
+  /** Serves the door's screen to the phones that have the code, on another port if that one is taken. */
+  servePhones?(routes: Door['routes'], wanted: { code: string; port: number }): Promise<Phones>
+  /** How long an usher waits for the cluster. */
+  waitMs?: number
+}
+
+/** Nobody watches for the colour of a sale or of a program's call. */
+const unwatchedWaitMs = 5_000
+const saveEveryMs = 5_000
+/** An unchanged list is saved too, so that it says how old it is. */
+const saveAtLeastEveryMs = 5 * 60_000
+
+const noPhones = () => Promise.reject(new Error('This door serves no phones'))
+
+export async function openDoor(options: DoorOptions): Promise<Door> {
+  const { ownDir, clock, log, running, servePhones = noPhones, waitMs = 50 } = options
+  const listPath = join(ownDir, 'door-list.ndjson')
+  const complain = (err: unknown) =>
+    log.warn({ 'event.action': 'door-list-not-kept', err }, 'could not keep the door’s list on the disk')
+  const list = new DoorList(clock)
+  await readList(listPath, list, log).catch(complain)
+  const own = running.add(await openOwnScans(join(ownDir, 'door-scans.ndjson'), list, options))
+  const looks = running.add(createLooks())
+  const post = running.add(
+    await keepPost(join(ownDir, 'door.json'), {
+      list,
+      log,
+      listen: wanted => servePhones(routes, wanted),
+      onChange: looks.wake,
+    }),
+  )
+  let link: Link | undefined
+  let saving = Promise.resolve()
+  let savedAtMs = list.whole?.atMs ?? 0
+  list.isChanged = false
+
+  const isAlone = () => !link?.isLive()
+  const parts: DoorParts = {
+    list,
+    own,
+    post,
+    looks,
+    isAlone,
+    decide(request, comers) {
+      const isWatched = request.how === 'scan' || request.how === 'name'
+      const way = isWatched
+        ? { link: isAlone() ? undefined : link, waitMs }
+        : { link, waitMs: unwatchedWaitMs }
+      return decide(parts, way, request, comers)
+    },
+  }
+  const routes: Door['routes'] = doorRoutes(parts)
+
+  function save(): Promise<void> {
+    list.isChanged = false
+    savedAtMs = list.whole?.atMs ?? 0
+    saving = saving.then(() => writeList(listPath, list)).catch(complain)
+    return saving
+  }
+  const saveIfDue = () =>
+    list.whole && (list.isChanged || list.whole.atMs - savedAtMs > saveAtLeastEveryMs) ? save() : saving
+
+  const upkeep = backgroundJob(options, {
+    name: 'door',
+    does: 'serve the door’s phones',
+    everyMs: saveEveryMs,
+    atOnce: true,
+    work: async () => void (await Promise.all([post.look(), saveIfDue()])),
+    onClose: saveIfDue,
+  })
+  running.add(upkeep).begin()
+
+  return {
+    ...parts,
+    routes,
+    save,
+    connect(next) {
+      link = next
+    },
+  }
+}

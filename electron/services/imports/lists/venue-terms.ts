@@ -1,0 +1,79 @@
+import { areaIdOf } from '#shared/halls/venue'
+import type { VenueArea, VenueTerms } from '#shared/imports/venue-terms'
+import { keyspace } from '../../../keyspace'
+import type { ReplicaState } from '../../../replica'
+import { agenciesAt } from '../../holds'
+import { termsOf } from '../house/terms'
+import { zonesOf } from './event-prices'
+
+export function venueTermsOf(state: ReplicaState): VenueTerms {
+  const { timeZone, currency, venueId } = termsOf(state, {})
+  const sections: VenueTerms['sections'] = {}
+  function seated(sectionId: string) {
+    const section = state.sections.get(keyspace.section.key(venueId, sectionId))?.value
+    sections[sectionId] ??= (section?.rows ?? []).map(({ label: row, seats }) => ({
+      label: row,
+      seats: seats.map(({ label, slot, seatId, x, y }) => ({ label, slot, seatId, x, y })),
+    }))
+    return { sectionId, areaId: section ? areaIdOf(section) : sectionId }
+  }
+
+  const layouts = [...state.plans.values()].flatMap(({ value: { hallId, layoutId, version, ...plan } }) => {
+    const hall = state.halls.get(hallId)?.value
+    const layout = hall?.layouts.find(own => own.layoutId === layoutId)
+    if (!hall || !layout || plan.state !== 'published') return []
+    const areas = [
+      ...plan.sections.map(({ sectionId, name }) => ({ ...seated(sectionId), name })),
+      ...plan.standing.map(({ areaId, name }) => ({ areaId, name })),
+    ]
+    return {
+      hall: hall.name,
+      layout: layout.name,
+      plan: { hallId, layoutId, version },
+      areas,
+      zones: zonesOf(state, plan),
+    }
+  })
+
+  const performances = [...state.inventories.values()].flatMap(inventory => {
+    if (!inventory.event) return []
+    const { eventId, name, start, location, brought, postponement } = inventory.event.value
+    const ticketsFor = (areaId: string) =>
+      [...inventory.ticketTypes.values()].flatMap(({ value: { name: own, sells } }) =>
+        sells.by === 'area' && sells.areaId === areaId ? own : [],
+      )
+    const quotas = agenciesAt(state, eventId)
+    // The largest comes first, and is the usual one for a ticket without a seat.
+    const bySize = [...inventory.areas].sort(
+      ([a, one], [b, other]) =>
+        (other.area?.value.capacity ?? 0) - (one.area?.value.capacity ?? 0) || a.localeCompare(b),
+    )
+    const areas = bySize.flatMap(([areaId, { area }]): VenueArea | [] =>
+      area
+        ? {
+            ...(area.value.kind === 'seated' && seated(area.value.sectionId)),
+            areaId,
+            name: area.value.name,
+            ticketNames: ticketsFor(areaId),
+            agencies: quotas
+              .filter(({ held }) => held.some(own => own.areaId === areaId))
+              .map(own => own.agency),
+          }
+        : [],
+    )
+    const agencies = quotas.map(({ agency }) => agency)
+    const known = {
+      oldId: brought?.oldId,
+      status: inventory.event.value.status,
+      postponedFrom: postponement?.from,
+      currency: inventory.event.value.currency,
+      prices: [
+        ...new Set(
+          [...inventory.ticketTypes.values()].flatMap(({ value }) => value.prices.map(own => own.priceMinor)),
+        ),
+      ],
+    }
+    return { eventId, name, start, location, ...known, areas, agencies }
+  })
+  return { timeZone, currency, layouts, performances, sections }
+}

@@ -1,0 +1,144 @@
+import { requirePricesMet } from '#shared/events/price-terms'
+import type { GoodsLine, Order, TicketLine } from '#shared/orders/order'
+import { coinOf, inCoins } from '#shared/selling/cash'
+import type { Wanted } from '#shared/selling/contract'
+import { readKeys } from '../../../cluster/read-keys'
+import { claimKey } from '../../../keyspace'
+import { rivalsOf } from '../../../replica'
+import { instantOf } from '../../../terminal/clock'
+import { ticketTypeKey } from '../baskets/transactions'
+import type { Other } from '../changes/step-plan'
+import { summaryOfSale } from '../journal/sale-summaries'
+import { ticketAt } from '../places/choose'
+import { type Approved, approvalOf } from '../seller'
+import type { OrderMaker } from './make-order'
+import { commitTxn, type Making } from './order-transactions'
+import { priced, type SalesOptions, saleOf } from './sale'
+
+/** A ticket that was sold on paper. Its functions are called again after each conflict. */
+export interface ManualTicketSale {
+  orderId: string
+  blank: number
+  method: 'cash' | 'card'
+  /** What was taken instead of the price, with the fee. It needs an approval. */
+  paid?: { minor: number; reason: string } | undefined
+  /** The order goes by this name, such as `Blank 101`. */
+  name?: string
+  /** The start on its paper, if the performance has been postponed since. */
+  soldFor?: string | undefined
+  /** What the books call the money if the place cannot be had. */
+  clashName: string
+  /** The order's note then, because no ticket names the performance and the seat. */
+  doubleSaleNote?(line: TicketLine): string
+  wanted(): Wanted & { pick: 'slot' }
+  /** The key that keeps the blank from being booked twice. It may refuse. */
+  mark(line: TicketLine): Promise<Other>
+}
+
+/**
+ * The sale has happened, so the end of sales does not stop it. It takes its place if that is free and the event is not
+ * cancelled. Otherwise the order has the same money as an article, and no ticket.
+ */
+export function sellManualTicket(
+  options: SalesOptions,
+  orders: OrderMaker,
+  seller: Approved,
+  sale: ManualTicketSale,
+): Promise<Order> {
+  const { orderId, blank: manualTicket } = sale
+  const make = async () => {
+    let what = await bookingOf(options, seller, sale)
+    await recordOtherPrice(options, seller, orderId, what)
+    return orders.make(orderId, () => ({
+      deal: summaryOfSale(what.lines, what),
+      plan: page => commitTxn(options, page, saleOf(options, seller, orderId, what)),
+      async refused(read) {
+        await options.replica.reached(Math.max(0, ...read.map(kv => kv?.modRevision ?? 0)))
+        what = await bookingOf(options, seller, sale)
+        return undefined
+      },
+    }))
+  }
+  return orders.once(orderId, make, order => order.blank === manualTicket)
+}
+
+/** The audit trail says who agreed to each price that is not a listed one. */
+async function recordOtherPrice(
+  { auditLog }: SalesOptions,
+  seller: Approved,
+  orderId: string,
+  { blank: { blankTicket: line }, currency }: Awaited<ReturnType<typeof bookingOf>>,
+) {
+  if (!line.repriced) return
+  const { listedMinor: fromMinor, reason, approvedBy } = line.repriced
+  const operationId = `${orderId}.${line.priceMinor}`
+  const detail = { operationId, reason, approvedBy, places: 1, currency, fromMinor, toMinor: line.priceMinor }
+  const entry = { actor: seller.username, action: 'price-changed' as const, subject: claimKey(line), detail }
+  await auditLog.administerInTurn({ operationId, compare: [], success: [], entry })
+}
+
+/** The ticket at the price that makes the sum which was taken. */
+function atPaidSum(
+  options: SalesOptions,
+  seller: Approved,
+  line: TicketLine,
+  currency: string,
+  paid: ManualTicketSale['paid'],
+): TicketLine {
+  if (!paid) return line
+  const { approvedBy = seller.username } = approvalOf(seller, 'price-changed', {})
+  const feeMinor = priced(options, { currency, lines: [line], discounts: [] }).totalMinor - line.priceMinor
+  const repriced = { listedMinor: line.priceMinor, reason: paid.reason, approvedBy }
+  return { ...line, priceMinor: Math.max(0, paid.minor - feeMinor), repriced }
+}
+
+async function bookingOf(options: SalesOptions, seller: Approved, sale: ManualTicketSale) {
+  const { connection, replica, clock } = options
+  const { event, type, line: offered } = ticketAt(replica.state, sale.wanted())
+  const listed = { ...offered, eventStart: sale.soldFor ?? offered.eventStart }
+  const line = atPaidSum(options, seller, listed, event.currency, sale.paid)
+  requirePricesMet([line])
+  const claims = [line, ...rivalsOf(replica.state, line)].map(claimKey)
+  const taken = [...(await readKeys(connection, claims)).values()]
+  if (taken.length > 0) {
+    // Another standing place will do, once the replica knows that this one has gone.
+    await replica.reached(Math.max(...taken.map(kv => kv.modRevision)))
+    if (sale.wanted().slot !== line.slot) return bookingOf(options, seller, sale)
+  }
+  const isFree = taken.length === 0 && event.status !== 'cancelled'
+  const { currency } = event
+  const { charges, totalMinor: amountMinor } = priced(options, { currency, lines: [line], discounts: [] })
+  const tenderedMinor = inCoins(amountMinor, coinOf(currency, charges))
+  const making: Making = {
+    status: 'sold',
+    guest: { customerName: sale.name, ...(!isFree && { note: sale.doubleSaleNote?.(line) }) },
+    payments: [
+      sale.method === 'cash'
+        ? { method: 'cash', amountMinor, tenderedMinor }
+        : { method: 'card', amountMinor },
+    ],
+  }
+  const money: GoodsLine = {
+    kind: 'article',
+    articleId: 'blank',
+    name: sale.clashName,
+    priceMinor: amountMinor,
+    tax: (line.charges ?? charges).tax,
+  }
+  const others: Other[] = [
+    await sale.mark(line),
+    { key: ticketTypeKey(type.value), modRevision: type.modRevision, ops: [] },
+    ...(isFree ? claims.map(key => ({ key, modRevision: 0, ops: [] })) : []),
+  ]
+  const sold = isFree ? { lines: [line] } : { lines: [], goods: [money] }
+  return {
+    ...sold,
+    blank: { blank: sale.blank, blankOf: event.eventId, blankTicket: line },
+    currency,
+    startedAt: instantOf(clock),
+    making,
+    discounts: [],
+    charges,
+    others,
+  }
+}

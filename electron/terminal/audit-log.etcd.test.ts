@@ -1,0 +1,128 @@
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { ClusterFailure, type Connection } from '../cluster/model'
+import { absent, get, put } from '../cluster/txn'
+import { keyspace } from '../keyspace'
+import type { TestCluster } from '../testing/cluster'
+import { type FaultProxy, startFaultProxy } from '../testing/fault-proxy'
+import { workerCluster } from '../testing/worker-cluster'
+import { type AuditLog, createAuditLog } from './audit-log'
+import { systemClock } from './clock'
+
+const terminalId = 'T01'
+
+let cluster: TestCluster
+let proxy: FaultProxy
+let keys: Connection
+/** Behind the proxy. */
+let connection: Connection
+let auditLog: AuditLog
+/** How many transactions the book has sent. */
+let sent: number
+
+beforeAll(async () => {
+  cluster = await workerCluster()
+})
+
+beforeEach(async () => {
+  const namespace = cluster.freshNamespace()
+  keys = cluster.connection(namespace)
+  proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
+  const behind = cluster.connection(namespace, { endpoints: [proxy.address] })
+  sent = 0
+  connection = {
+    ...behind,
+    txn(...asked) {
+      sent++
+      return behind.txn(...asked)
+    },
+  }
+  auditLog = createAuditLog({ connection, terminalId, clock: systemClock })
+})
+
+afterEach(() => proxy.close())
+
+const step = (key: string) => ({
+  compare: [absent(key)],
+  success: [put(key, 'x')],
+  entry: { actor: 'ines', action: 'till-given-up' as const, subject: key, detail: {} },
+})
+
+const trail = async () => {
+  const found = []
+  for await (const { kvs } of keys.pages(keyspace.audit.prefix(terminalId)))
+    found.push(...kvs.map(kv => keyspace.audit.read(kv).subject))
+  return found
+}
+
+describe('an administrative step', () => {
+  it('is done once under its id, by whoever asks for it, and says so when it is asked for again', async () => {
+    const named = { ...step('named'), compare: [], operationId: 'step-1' }
+    expect(await auditLog.wasAdministered('step-1')).toBe(false)
+    expect(await auditLog.administer(named)).not.toHaveProperty('repeated')
+    expect(await auditLog.administer(named)).toMatchObject({ succeeded: true, repeated: true })
+    const other = createAuditLog({ connection: keys, terminalId: 'T02', clock: systemClock })
+    expect(await other.administer(named)).toMatchObject({ succeeded: true, repeated: true })
+    expect(await other.wasAdministered('step-1')).toBe(true)
+    expect(await trail()).toEqual(['named'])
+  })
+
+  it('with an id tells why it was refused by what it read, as one without', async () => {
+    await keys.txn({ compare: [], success: [put('there', 'x')] })
+    const refused = { ...step('there'), operationId: 'step-2', failure: [get('there')] }
+    const { succeeded, results } = await auditLog.administer(refused)
+    expect([succeeded, results]).toMatchObject([false, [{ op: 'get', kvs: [{ key: 'there' }] }]])
+    expect(await auditLog.wasAdministered('step-2')).toBe(false)
+  })
+
+  it('is done once though every answer to it is lost for a while', async () => {
+    await auditLog.administer(step('first'))
+    proxy.dropNextAnswer()
+    const done = auditLog.administer(step('a'))
+    // The first copy moved the ledger but its answer was lost, so the later copies are refused.
+    await expect.poll(trail).toEqual(['first', 'a'])
+    await expect.poll(() => sent).toBeGreaterThan(2)
+    await proxy.resume()
+    expect(await done).toMatchObject({ succeeded: true })
+    expect(await trail()).toEqual(['first', 'a'])
+    expect(await auditLog.administer(step('b'))).toMatchObject({ succeeded: true })
+    expect(await trail()).toEqual(['first', 'a', 'b'])
+  })
+
+  it('is refused only when no earlier copy of it can be carried out any more', async () => {
+    await auditLog.administer(step('first'))
+    await keys.txn({ compare: [], success: [put('a', 'mine')] })
+    proxy.stall('requests')
+    const refused = auditLog.administer(step('a'))
+    // Two copies of it are under way.
+    await expect.poll(() => sent).toBeGreaterThan(2)
+    const before = await keys.get(auditLog.key)
+    await proxy.resume()
+    expect(await refused).toMatchObject({ succeeded: false })
+    const after = await keys.get(auditLog.key)
+    expect(after?.modRevision).toBeGreaterThan(before?.modRevision ?? 0)
+    expect(after?.value).toBe(before?.value)
+    expect(await auditLog.administer(step('b'))).toMatchObject({ succeeded: true })
+    expect(await trail()).toEqual(['first', 'b'])
+  })
+
+  it('is refused also when the fence after its copies had no answer', async () => {
+    await keys.txn({ compare: [], success: [put('a', 'mine')] })
+    // Lose the answers to two copies. The third is refused; then the fence moves the ledger, and its answer is lost
+    // too.
+    const unheard = [1, 2, 4]
+    const deaf: Connection = {
+      ...keys,
+      async txn(...asked) {
+        const result = await keys.txn(...asked)
+        if (unheard.includes(++sent)) throw new ClusterFailure('outcome-unknown', 'the answer was lost')
+        return result
+      },
+    }
+    const refused = await createAuditLog({ connection: deaf, terminalId, clock: systemClock }).administer(
+      step('a'),
+    )
+    expect(refused).toMatchObject({ succeeded: false })
+    expect(sent).toBe(6)
+    expect(await trail()).toEqual([])
+  })
+})

@@ -1,0 +1,19 @@
+import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/business-day'
+import { type ReplicaState, venueOf } from '../replica'
+import type { Clock } from './clock'
+import { venueClockMs } from './venue-clock'
+
+const dayMs = 86_400_000
+let known: { rule: string; momentOf(at: number): VenueMoment } | undefined
+
+/** The house's business day at an instant, such as `2026-11-20`. */
+export function dayAt(state: ReplicaState, atMs: number): string {
+  const { timeZone = 'UTC', businessDayStartsAt = usualDayStart } = venueOf(state) ?? {}
+  const rule = `${timeZone} ${businessDayStartsAt}`
+  if (known?.rule !== rule) known = { rule, momentOf: businessDays(timeZone, businessDayStartsAt) }
+  return new Date(known.momentOf(atMs).day * dayMs).toISOString().slice(0, 10)
+}
+
+/** Today's business day by the house's clock, so that one till with a wrong clock changes nothing. */
+export const venueToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
+  dayAt(state, venueClockMs(state.presences, clock.now()))

@@ -1,0 +1,80 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { Inventory, InventoryChange } from '#shared/events/contract'
+import { gridIndexOf } from '../../../seat-map/grid-index'
+import { type Board, createBoard } from '../../../seat-map/occupancy/board'
+import { useBoard } from '../../../seat-map/occupancy/use-board'
+import { zoneColour } from '../../../seat-map/palette'
+import { planOfInventory } from '../../../seat-plan/plan'
+import { followFeed } from '../../../stores/follow-feed'
+import type { PlannedInventory } from '../../../stores/inventory'
+import { withInventoryChange } from '../../../stores/inventory-change'
+import { type Offer, offerForZone, offersOf, placesOf } from '../../../till/rules/offers'
+import { useNow } from '../../../ui/use-now'
+import { boxOffice, useVisit, useWelcome } from '../state/visit'
+
+/** One event's house, live; `gone` if the event is not published. */
+export function useInventory(eventId: string): PlannedInventory | 'gone' | undefined {
+  const [inventory, setInventory] = useState<PlannedInventory | 'gone'>()
+  useEffect(
+    () =>
+      followFeed<Inventory, InventoryChange>({
+        open: (resume, signal) => boxOffice.inventory({ eventId, resume }, { signal }),
+        onSnapshot: now => setInventory({ ...now, plan: planOfInventory(now) }),
+        onChange: change =>
+          setInventory(now => (typeof now === 'object' ? withInventoryChange(now, change) : now)),
+        onRefused: () => setInventory('gone'),
+      }),
+    [eventId],
+  )
+  return inventory
+}
+
+/** A ticket type with its free places, and the colour of its seats if it has any. */
+export interface Stock extends Offer {
+  left: number
+  colour: number | undefined
+}
+
+export type Sale = ReturnType<typeof useSale>
+
+/** What a house has on sale now, and how each seat looks to this guest. */
+export function useSale(inventory: PlannedInventory) {
+  const { event, ticketTypes, areas, plan } = inventory
+  const { timeZone } = useWelcome()
+  const now = useNow(60_000)
+  const basket = useVisit(state => state.basket)
+  const lines = useMemo(
+    () => basket?.lines.filter(line => line.eventId === event.eventId) ?? [],
+    [basket, event],
+  )
+  const { grid, board } = useMemo(() => ({ grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])
+  const offers = useMemo(
+    () => offersOf({ event, ticketTypes }, now, timeZone).filter(({ type }) => type.prices.length > 0),
+    [event, ticketTypes, now, timeZone],
+  )
+  const { soldAs, seated, zoneColours } = useMemo(() => {
+    const soldAs = plan.zones.map(zone => offerForZone(offers, zone))
+    const seated = offers.filter(offer => soldAs.includes(offer))
+    return { soldAs, seated, zoneColours: soldAs.map(offer => zoneColour(offer ? seated.indexOf(offer) : 0)) }
+  }, [plan, offers])
+
+  useEffect(() => {
+    const zonesOnSale = new Set(plan.zones.filter((_, zone) => soldAs[zone] && !soldAs[zone].whyNot))
+    board.update({ areas, ours: lines, asked: [], unknown: [], zonesOnSale })
+  }, [board, plan, areas, lines, soldAs])
+  useBoard(board, () => board.zones.map(({ left }) => left).join())
+
+  const stocks = offers.map(
+    (offer): Stock => ({
+      ...offer,
+      left: placesOf(offer.type, areas)?.left ?? seatsLeft(board, offer),
+      colour: seated.includes(offer) ? zoneColour(seated.indexOf(offer)) : undefined,
+    }),
+  )
+  return { event, plan, grid, board, lines, stocks, soldAs, zoneColours }
+}
+
+function seatsLeft({ plan, zones }: Board, { type: { sells } }: Offer): number {
+  const isSold = (zone: number) => sells.by === 'zones' && sells.zones.includes(plan.zones[zone] ?? '')
+  return zones.reduce((sum, { left }, zone) => sum + (isSold(zone) ? left : 0), 0)
+}

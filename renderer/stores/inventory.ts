@@ -1,0 +1,121 @@
+import { create } from 'zustand'
+import { useShallow } from 'zustand/shallow'
+import type { Inventory, InventoryChange } from '#shared/events/contract'
+import { type Plan, planOf, planOfInventory } from '../seat-plan/plan'
+import { terminal } from '../transport'
+import { followFeed } from './follow-feed'
+import { changesTogether, withInventoryChange } from './inventory-change'
+import { feedRefused } from './session'
+
+/** The house of the one event that is on the screen. */
+export type InventoryState =
+  | { status: 'none' }
+  | { status: 'loading'; eventId: string }
+  | { status: 'shown'; eventId: string; inventory: PlannedInventory; revision: number }
+  | { status: 'not-found'; eventId: string }
+
+/** A house with its seat positions: `plan` is built from the sections of its areas. */
+export type PlannedInventory = Inventory & { plan: Plan }
+
+export const useInventory = create<InventoryState>(() => ({ status: 'none' }))
+
+/** The parts of a house that do not change when places are taken or freed. */
+export type InventoryFacts = Pick<Inventory, 'event' | 'stages' | 'zones' | 'ticketTypes' | 'priceTypes'>
+
+/** The house on the screen without its places, as a hook; undefined while there is none. */
+export function useInventoryFacts(): InventoryFacts | undefined {
+  return useInventory(
+    useShallow(state => {
+      if (state.status !== 'shown') return undefined
+      const { event, stages, zones, ticketTypes, priceTypes } = state.inventory
+      return { event, stages, zones, ticketTypes, priceTypes }
+    }),
+  )
+}
+
+const noAreas: Inventory['areas'] = []
+
+/** The current areas of the house on the screen, with their slot states; empty while there is no house. */
+export function areasNow(): Inventory['areas'] {
+  const state = useInventory.getState()
+  return state.status === 'shown' ? state.inventory.areas : noAreas
+}
+
+const noPlan = planOf([], [])
+
+/** The seat plan of the house on the screen, as a hook. Sales do not change the object. */
+export function useSeatPlan(): Plan {
+  return useInventory(state => (state.status === 'shown' ? state.inventory.plan : noPlan))
+}
+
+let stop: (() => void) | undefined
+
+/** Changes that have not been applied to the store yet. */
+let waiting: { change: InventoryChange; revision: number }[] = []
+let takenInAt = 0
+/** A change that arrives this long (two frames) after the previous update is applied at once. */
+const alongMs = 33
+
+/** Puts the house of `eventId` on the screen and follows it, instead of the one before; undefined: none. */
+export function showInventory(eventId: string | undefined): void {
+  const state = useInventory.getState()
+  if (eventId === undefined ? state.status === 'none' : state.status !== 'none' && state.eventId === eventId)
+    return
+  stop?.()
+  stop = undefined
+  waiting = []
+  if (eventId === undefined) {
+    useInventory.setState({ status: 'none' }, true)
+    return
+  }
+  useInventory.setState({ status: 'loading', eventId }, true)
+  stop = followFeed<Inventory, InventoryChange>({
+    open: (resume, signal) => terminal.events.inventory({ eventId, resume }, { signal }),
+    onSnapshot: (inventory, revision) => {
+      waiting = []
+      const plan = planOfInventory(inventory)
+      // Free the sections' JSON, which the plan replaces: the feed's reader keeps this message until the next one.
+      for (const area of inventory.areas) area.sectionJson = undefined
+      useInventory.setState({ status: 'shown', eventId, inventory: { ...inventory, plan }, revision }, true)
+    },
+    onChange: (change, revision) => {
+      waiting.push({ change, revision })
+      if (waiting.length > 1) return
+      // Apply an isolated change at once, and batch a burst once per frame.
+      if (performance.now() - takenInAt > alongMs) takeIn()
+      else nextFrame(takeIn)
+    },
+    onRefused: refusal => {
+      if (refusal.code === 'NOT_FOUND') useInventory.setState({ status: 'not-found', eventId }, true)
+      else feedRefused(refusal)
+    },
+  })
+}
+
+/** Applies all waiting changes in one update, so a thousand changes a second cause only sixty redraws. */
+function takeIn() {
+  takenInAt = performance.now()
+  const taken = waiting
+  waiting = []
+  const last = taken.at(-1)
+  if (!last) return
+  useInventory.setState(state => {
+    if (state.status !== 'shown') throw new Error('A house changed before it was there')
+    const change = changesTogether(taken.map(own => own.change))
+    return { ...state, inventory: withInventoryChange(state.inventory, change), revision: last.revision }
+  }, true)
+}
+
+/** Runs `work` before the next frame, or after `hiddenMs` if the window gets no frames. */
+function nextFrame(work: () => void) {
+  const run = () => {
+    cancelAnimationFrame(frame)
+    clearTimeout(late)
+    work()
+  }
+  const frame = requestAnimationFrame(run)
+  const late = setTimeout(run, hiddenMs)
+}
+
+/** A background window gets no frames, so it is updated at this interval. */
+const hiddenMs = 100

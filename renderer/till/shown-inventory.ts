@@ -1,0 +1,45 @@
+import { useEvents } from '../stores/events'
+import { useInventory } from '../stores/inventory'
+import { timeZoneNow } from '../stores/terminal'
+import type { PlacesOptions } from './basket/messages'
+import type { PaymentsOptions } from './payment/payments'
+import { areFewLeft } from './rules/availability'
+import { nearestSeats } from './rules/nearest-seats'
+import { offersOf, placesOf } from './rules/offers'
+import { type Picked, pickedCount } from './rules/picks'
+import { requestOf } from './rules/requests'
+
+function currentInventory() {
+  const state = useInventory.getState()
+  return state.status === 'shown' ? state.inventory : undefined
+}
+
+/** The till's queries about the house on the screen. */
+export const shownInventory: Pick<
+  PlacesOptions & PaymentsOptions,
+  'nearest' | 'areFewLeft' | 'elsewhere' | 'ticketTypes' | 'timeZone'
+> = {
+  timeZone: timeZoneNow,
+  ticketTypes: () => currentInventory()?.ticketTypes ?? [],
+  nearest(gone) {
+    const inventory = currentInventory()
+    return inventory ? nearestSeats(inventory, gone) : []
+  },
+  areFewLeft: picks => picks.some(own => areFewLeft(placesFor(own), pickedCount(picks))),
+  async elsewhere(wanted, own) {
+    const inventory = currentInventory()
+    const request = requestOf(wanted)
+    if (!inventory || request?.eventId !== inventory.event.eventId) return []
+    const { elsewhere } = await import('./rules/elsewhere')
+    return elsewhere({ inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) }, request, own)
+  },
+}
+
+/** The availability in a pick's area, or in its whole event if that event is not on the screen. */
+function placesFor({ eventId, ticketType }: Picked): { capacity: number; left: number } {
+  const state = useInventory.getState()
+  const inventory = state.status === 'shown' && state.eventId === eventId ? state.inventory : undefined
+  const type = inventory?.ticketTypes.find(own => own.type === ticketType)
+  const places = type && placesOf(type, inventory?.areas ?? [])
+  return places ?? useEvents.getState().byId.get(eventId) ?? { capacity: 0, left: 0 }
+}

@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest'
+import { compsIn, givenBetween, isComp, takesApproval } from './approvals'
+
+const line = (priceMinor: number, more: object = {}) => ({ priceMinor, ...more }) as never
+const comp = line(0, { isComp: true })
+
+describe('a supervisor’s yes', () => {
+  it('is for money that goes back and tickets that are given away, not for an evening’s ordinary work', () => {
+    expect(takesApproval('refund')).toBe(true)
+    expect(takesApproval('invoice-cancelled')).toBe(true)
+    expect(takesApproval('void')).toBe(false)
+    expect(takesApproval('void', { isLate: true })).toBe(true)
+    expect(takesApproval('sale')).toBe(false)
+    expect(takesApproval('sale', { comps: 1 })).toBe(true)
+    expect(takesApproval('exchange')).toBe(false)
+    expect(takesApproval('exchange', { backMinor: 1 })).toBe(true)
+    expect(takesApproval('exchange', { comps: 1 })).toBe(true)
+    // Cancelling the event was the approval.
+    expect(takesApproval('paid-back', { backMinor: 95_00 })).toBe(false)
+  })
+
+  it('is for comps that are new: a free ticket moves to another seat without it', () => {
+    const order = (...lines: never[]) => ({ lines, refunds: [] })
+    expect(givenBetween(order(line(95_00)), order(comp))).toEqual({ comps: 1, backMinor: 0 })
+    expect(givenBetween(order(comp, line(95_00)), order(line(95_00), comp))).toMatchObject({ comps: 0 })
+    // A carer's free ticket that stays in the order does not offset a new comp.
+    expect(givenBetween(order(line(0)), order(line(0), comp))).toMatchObject({ comps: 1 })
+  })
+
+  it('is not asked for again where a ticket’s price of nothing has it', () => {
+    const repriced = { listedMinor: 38_00, reason: 'Press', approvedBy: 'ines' }
+    expect(compsIn([comp, line(0, { isComp: true, repriced }), line(0), line(10_00, { isComp: true })])).toBe(
+      1,
+    )
+  })
+})
+
+describe('a comp', () => {
+  const price = (priceType: string, name: string, priceMinor: number) => ({ priceType, name, priceMinor })
+  const prices = [price('adult', 'Adult', 38_00), price('carer', 'Carer', 0), price('comp', 'Comp', 0)]
+
+  it('is free where others pay, unless the house has it free for everybody it fits', () => {
+    expect(isComp({ priceType: 'comp', prices }, ['carer'])).toBe(true)
+    expect(isComp({ priceType: 'carer', prices }, [' CARER'])).toBe(false)
+    expect(isComp({ priceType: 'adult', prices }, [])).toBe(false)
+  })
+
+  it('is none at an event that costs nobody anything', () => {
+    expect(isComp({ priceType: 'adult', prices: [price('adult', 'Adult', 0)] }, [])).toBe(false)
+  })
+})

@@ -182,8 +182,8 @@ const mayImport = {
   'renderer/seat-plan': [],
   'renderer/stores': ['renderer/seat-plan', 'renderer/transport'],
   'renderer/seat-map': ['renderer/seat-plan', 'renderer/stores', 'renderer/ui'],
-  // `renderer/till` draws nothing, so it imports only texts and date formats from `ui`.
-  'renderer/till': [
+  // `renderer/sale` draws nothing, so it imports only texts and date formats from `ui`.
+  'renderer/sale': [
     'renderer/seat-plan',
     'renderer/stores',
     'renderer/transport',
@@ -195,7 +195,7 @@ const mayImport = {
     'renderer/declared',
     // Only a feature's `gallery.ts` does; a rule below checks that.
     'renderer/gallery',
-    'renderer/till',
+    'renderer/sale',
     'renderer/seat-map',
     'renderer/seat-plan',
     'renderer/stores',
@@ -215,7 +215,7 @@ const mayImport = {
   'renderer/start.tsx': [
     'renderer/app',
     'renderer/stores',
-    'renderer/till',
+    'renderer/sale',
     'renderer/transport',
     'renderer/ui',
   ],

@@ -8,7 +8,7 @@ import { SignInPage } from '../pages/sign-in-page'
 
 /** A file, and the text in it before which a mark is put. */
 const edits = [
-  ['renderer/features/selling/house/event-head.tsx', '</h1>'],
+  ['renderer/features/selling/event/event-head.tsx', '</h1>'],
   ['renderer/app/top-bar.tsx', '{commonText.product}'],
   ['shared/languages/en/selling/screen.ts', 'Nothing chosen yet'],
 ] as const

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { usualHoldRules } from '#shared/holds/rules'
+import { usualHoldRules } from '#shared/house-seats/rules'
 import { startDrawerVenue } from '../testing/drawer-venue'
 import { enrolOlderTill } from '../testing/older-till'
 import { openPackage } from '../testing/season-venue'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { slotState } from '#shared/selling/occupancy'
 import { setSlot } from '../replica/packed-claims'
-import { answerIntegrityChecks } from '../services/cluster/proof/answering'
+import { answerIntegrityChecks } from '../services/cluster/integrity-check/answering'
 import { systemClock } from '../terminal/clock'
 import { keepPresence } from '../terminal/presence'
 import { startFaultProxy } from '../testing/fault-proxy'

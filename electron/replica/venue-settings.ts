@@ -1,6 +1,6 @@
 import { type AudienceRules, usualAudienceRules } from '#shared/audience/audience'
 import { type DrawerRules, usualRules } from '#shared/drawers/shift'
-import { type HoldRules, usualHoldRules } from '#shared/holds/rules'
+import { type HoldRules, usualHoldRules } from '#shared/house-seats/rules'
 import type { Charges } from '#shared/selling/charges'
 import { formatVersions, keyspace } from '../keyspace'
 import type { ReplicaState } from './state'

@@ -1,4 +1,4 @@
-import { seededRandom } from '../services/demonstration/house/random'
+import { seededRandom } from '../services/demo/venue/random'
 
 /** One row of the list. In row 0, its tickets stand. */
 interface Booking {

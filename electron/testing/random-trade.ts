@@ -12,7 +12,7 @@ import {
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { formatVersions } from '../keyspace/format-versions'
-import type { Random } from '../services/demonstration/house/random'
+import type { Random } from '../services/demo/venue/random'
 import type { Tender } from '../services/selling/changes'
 import { placeOf } from '../services/selling/changes/refunds'
 import { newSale, type TestTerminal } from './terminal'

@@ -1,5 +1,5 @@
 import { saleRanges } from '#shared/events/sale-ranges'
-import { holdColours } from '#shared/holds/rules'
+import { holdColours } from '#shared/house-seats/rules'
 
 /** The colours of the map, read from the design tokens of the theme that is on. */
 export interface Palette {

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { SecondCashierState } from '#shared/demonstration/contract'
+import type { SecondCashierState } from '#shared/demo/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 

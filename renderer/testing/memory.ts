@@ -1,4 +1,4 @@
-import type { TillMemory } from '../till/till-store'
+import type { TillMemory } from '../sale/till-store'
 
 /** An in-memory storage. Pass it to a second till to simulate a reload. */
 export function memoryStorage(): TillMemory {

@@ -1,7 +1,7 @@
 import type { TerminalClient } from '#shared/contract/index'
 import type { TicketLine } from '#shared/orders/order'
 import type { Basket, SaleReceipt } from '#shared/selling/contract'
-import { createOutcomes } from '../till/outcomes'
+import { createOutcomes } from '../sale/outcomes'
 
 type Selling = TerminalClient['selling']
 type Step =

@@ -1,5 +1,5 @@
 import type { TicketLine } from '#shared/orders/order'
-import type { Picked } from '../till/rules/picks'
+import type { Picked } from '../sale/rules/picks'
 
 /** A held seat, `Row F, seat 9` for slot 9. */
 export function heldSeat(slot: number, more: Partial<TicketLine> = {}): TicketLine {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { number, text } from '../base/action-fields'
 import { basketEnd } from '../contract/refusals'
-import { holdRules } from '../holds/rules-shape'
+import { holdRules } from '../house-seats/rules-shape'
 
 const repriced = z.object({
   operationId: text,

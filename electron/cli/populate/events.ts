@@ -3,7 +3,7 @@ import type { Area, Event, Price, TicketType } from '#shared/events/event'
 import { seatLabel } from '#shared/halls/place-label'
 import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
-import type { Random } from '../../services/demonstration/house/random'
+import type { Random } from '../../services/demo/venue/random'
 import type { PopulatedVenue } from './venues'
 import type { Settings } from './settings'
 

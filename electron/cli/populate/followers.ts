@@ -1,7 +1,7 @@
 import { v7 } from 'uuid'
 import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
-import type { Random } from '../../services/demonstration/house/random'
+import type { Random } from '../../services/demo/venue/random'
 import { type EventOnSale, leftOf } from './events'
 import type { People } from './people'
 import type { Settings } from './settings'

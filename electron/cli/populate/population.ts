@@ -1,6 +1,6 @@
 import { faker } from '@faker-js/faker/locale/en'
 import type { Entry } from '../../cluster/bulk'
-import { type Random, seededRandom } from '../../services/demonstration/house/random'
+import { type Random, seededRandom } from '../../services/demo/venue/random'
 import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import { drawEvent, type EventOnSale, eventEntries } from './events'
 import { followerEntries } from './followers'

@@ -1,6 +1,6 @@
 import { v7 } from 'uuid'
 import type { TicketLine } from '#shared/orders/order'
-import type { Random } from '../../services/demonstration/house/random'
+import type { Random } from '../../services/demo/venue/random'
 import type { PastSale } from '../../services/orders/past-sales'
 import { type EventOnSale, leftOf, type Offer } from './events'
 import type { Till } from './people'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { seededRandom } from '../../services/demonstration/house/random'
+import { seededRandom } from '../../services/demo/venue/random'
 import { estimate, interleavedPairs, report } from './measure'
 
 describe('an estimate', () => {

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { type Random, seededRandom } from '../../services/demonstration/house/random'
+import { type Random, seededRandom } from '../../services/demo/venue/random'
 import { sharedNow } from '../bench/clock'
 import { series } from './faults'
 import type { Arena, Fault } from './faults/fault'

@@ -6,7 +6,7 @@
  * `npm run model -- [--faults 1] [--states 100000] [--walks 500] [--seed 1] [--only WORDS] [--trace RULE]`
  */
 import { parseArgs } from 'node:util'
-import { seededRandom } from '../../services/demonstration/house/random'
+import { seededRandom } from '../../services/demo/venue/random'
 import { missed, tableOf } from './check'
 import { keepsAll, type Model } from './model'
 import { models } from './models'

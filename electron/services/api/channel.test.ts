@@ -4,7 +4,7 @@ import type { Replica } from '../../replica'
 import { areaOf } from '../../replica/inventories'
 import { setSlot } from '../../replica/packed-claims'
 import { emptyState, nothingTouched } from '../../replica/state'
-import { seededRandom } from '../demonstration/house/random'
+import { seededRandom } from '../demo/venue/random'
 import { openChannel } from './channel'
 
 const capacity = 50_000

@@ -7,7 +7,7 @@ import { cashier, eventId, nightToCallOff, on, toEventId } from '../../testing/n
 import { refusedWith } from '../../testing/refused'
 import { storedIn } from '../../testing/stored-in'
 import { cash, type TestTerminal } from '../../testing/terminal'
-import { heldPlaces } from '../holds'
+import { heldPlaces } from '../house-seats'
 import { stepPaper } from '../paper/step-paper'
 import { placeOf } from '../selling'
 import { readEvent } from './parts'

@@ -8,7 +8,7 @@ import { acceptedEndMs } from '#shared/waiting/times'
 import { venueOf } from '../../replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { movingWith, openEvents, postponeEvent } from '../events'
-import { heldPlaces } from '../holds'
+import { heldPlaces } from '../house-seats'
 import { type Approved, waitingListAt } from '../selling'
 import { type Parts, readEvent } from './parts'
 

@@ -1,7 +1,7 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Selling } from '../selling'
-import { createShopImports } from './house/service'
+import { createShopImports } from './venue/service'
 import { createImports } from './lists/service'
 import { createQuotas } from './quotas'
 

@@ -17,7 +17,7 @@ import { caughtUp } from '../../terminal/caught-up'
 import { editRecord, found } from '../../terminal/edit-record'
 import { raiseFor } from '../../terminal/raise-format-version'
 import type { TerminalParts } from '../../terminal/uses'
-import { agenciesAt } from '../holds'
+import { agenciesAt } from '../house-seats'
 import type { Approved, Selling } from '../selling'
 import { readImported } from './lists/tickets/orders'
 

@@ -24,7 +24,7 @@ import { admin, seatMinor } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { createWarehouse } from '../../warehouse'
-import { keepPromoterPages } from '../organisers/pages'
+import { keepPromoterPages } from '../promoters/pages'
 import { forgotten, mailAbout } from './store'
 
 interface Customer {

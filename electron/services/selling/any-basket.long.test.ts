@@ -11,7 +11,7 @@ import { openSmallVenue, smallVenue } from '../../testing/venue'
 import { venueForEachTest } from '../../testing/venue-for-each-test'
 import { seeds } from '../../testing/seed'
 import { inHundreds, newSale, type TestTerminal } from '../../testing/terminal'
-import { seededRandom } from '../demonstration/house/random'
+import { seededRandom } from '../demo/venue/random'
 
 /*
  * No transaction may exceed etcd's limits, whatever the basket, the payment or the later steps. A seeded random walk

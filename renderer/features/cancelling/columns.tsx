@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
 import type { MoneyPart } from '#shared/cancelling/contract'
-import { placesBySection } from '../../till/rules/row-seats'
+import { placesBySection } from '../../sale/rules/row-seats'
 import { Tag } from '../../ui/chip'
 import { shortDay } from '../../ui/dates'
 import { orderPath } from '../../ui/paths'

@@ -15,7 +15,7 @@ export const feature: Feature = {
       path: '/cluster/integrity',
       help: 'operating/health#run-an-integrity-check',
       entry: { place: 30, group: 'support', also: 'proof', name: words => words.clusterText.pages.integrity },
-      Component: loadedLater('IntegrityCheckPage', () => import('./proof/integrity-check-page')),
+      Component: loadedLater('IntegrityCheckPage', () => import('./integrity-check/integrity-check-page')),
     },
     {
       path: '/cluster/maintenance',

@@ -1,5 +1,5 @@
 import { isToPay, type PickUp } from '#shared/pick-ups/pick-up'
-import { placesBySection, placesInWords } from '../../till/rules/row-seats'
+import { placesBySection, placesInWords } from '../../sale/rules/row-seats'
 import { classes } from '../../ui/classes'
 import { Money } from '../../ui/money'
 import { reveal } from '../../ui/reveal'

@@ -13,14 +13,14 @@ import {
   places,
   useNotice,
   useTill,
-} from '../../till/page-till'
-import { choosableLines } from '../../till/rules/bill'
-import type { Elsewhere } from '../../till/rules/elsewhere'
-import { type Adding, noSuchPriceNotice, notHeld, noticeOf, type Remedy } from '../../till/rules/notices'
-import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
-import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
-import { type PlaceId, placeOf } from '../../till/rules/places'
-import { isTillInUse } from '../../till/till-store'
+} from '../../sale/page-till'
+import { choosableLines } from '../../sale/rules/bill'
+import type { Elsewhere } from '../../sale/rules/elsewhere'
+import { type Adding, noSuchPriceNotice, notHeld, noticeOf, type Remedy } from '../../sale/rules/notices'
+import { type Offer, offerForZone, priceFor } from '../../sale/rules/offers'
+import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../sale/rules/picks'
+import { type PlaceId, placeOf } from '../../sale/rules/places'
+import { isTillInUse } from '../../sale/till-store'
 import { confirmIfNeeded } from '../../ui/confirm-prompt'
 import { focusPlace } from '../../ui/focus-place'
 import { changeWarning } from '../../ui/odd-change'

@@ -8,7 +8,7 @@ import {
   type PriceKey,
   priceKeys,
   usualOffer,
-} from '../../till/rules/offers'
+} from '../../sale/rules/offers'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 

@@ -1,4 +1,4 @@
-import { basketActs, useTill } from '../../till/page-till'
+import { basketActs, useTill } from '../../sale/page-till'
 import { closingText } from '../../ui/text'
 
 /** Puts this window's held places aside, where any other window finds them. If that fails, they end with their hold. */

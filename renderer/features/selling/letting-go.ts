@@ -1,5 +1,5 @@
-import { currentBasket, currentBill, notify, places, useNotice, useTill } from '../../till/page-till'
-import { letGoNotice } from '../../till/rules/notices'
+import { currentBasket, currentBill, notify, places, useNotice, useTill } from '../../sale/page-till'
+import { letGoNotice } from '../../sale/rules/notices'
 import { answersQuestion } from '../../ui/one-press'
 import { chooseUsual } from './choice'
 import { useDesk } from './desk'

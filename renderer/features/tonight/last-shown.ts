@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { create } from 'zustand'
-import { recalled } from '../../till/till-store'
+import { recalled } from '../../sale/till-store'
 
 const storageName = 'ticketcd.tonight'
 const shown = z.object({ day: z.number(), on: z.number().optional(), eventId: z.string().optional() })

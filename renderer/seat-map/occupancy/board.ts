@@ -1,4 +1,4 @@
-import { type HoldRules, usualHoldRules } from '#shared/holds/rules'
+import { type HoldRules, usualHoldRules } from '#shared/house-seats/rules'
 import type { BlockWhy } from '#shared/selling/block'
 import { marksOf, type Plan, rowOf, seatAt } from '../../seat-plan/plan'
 import { type AreaView, look, lookOfState, type MapView } from './looks'

@@ -1,4 +1,4 @@
-import { ruleOf } from '#shared/holds/rules'
+import { ruleOf } from '#shared/house-seats/rules'
 import { seatKinds } from '../../seat-plan/plan'
 import { type Palette, zoneColourCount } from '../palette'
 import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'

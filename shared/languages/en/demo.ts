@@ -1,4 +1,4 @@
-import type { StoppedBecause } from '../../demonstration/contract'
+import type { StoppedBecause } from '../../demo/contract'
 import { counted } from './format'
 
 const tickets = (howMany: number) => counted(howMany, 'ticket')

@@ -15,11 +15,11 @@ import {
   fingerprintOf,
   importInto,
   mustAsk,
-} from '../../../services/imports/house/import'
-import { fullHashesAtMost } from '../../../services/imports/house/people'
-import { openRun } from '../../../services/imports/house/run'
-import { takeBack } from '../../../services/imports/house/take-back'
-import { readVenueState } from '../../../services/imports/house/terms'
+} from '../../../services/imports/venue/import'
+import { fullHashesAtMost } from '../../../services/imports/venue/people'
+import { openRun } from '../../../services/imports/venue/run'
+import { takeBack } from '../../../services/imports/venue/take-back'
+import { readVenueState } from '../../../services/imports/venue/terms'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'

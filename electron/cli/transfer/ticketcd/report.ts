@@ -1,5 +1,5 @@
 import { counted } from '#shared/languages/en/format'
-import type { Checked } from '../../../services/imports/house/import'
+import type { Checked } from '../../../services/imports/venue/import'
 import { harmless, type Imported } from '../kind'
 
 /** @param end what has become of the file */

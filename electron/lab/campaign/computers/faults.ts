@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Random } from '../../../services/demonstration/house/random'
+import type { Random } from '../../../services/demo/venue/random'
 import type { Computer } from '../../../testing/computers/computer'
 import { untilCopy } from '../../../testing/computers/site'
 

@@ -1,4 +1,4 @@
-import type { Random } from '../../../services/demonstration/house/random'
+import type { Random } from '../../../services/demo/venue/random'
 import type { ChaosCluster } from '../cluster'
 import type { Observer } from '../observer'
 import type { ChaosTerminal } from '../terminals'

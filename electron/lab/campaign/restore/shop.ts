@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { newId } from '#shared/base/ids'
-import type { Random } from '../../../services/demonstration/house/random'
+import type { Random } from '../../../services/demo/venue/random'
 import { programAt } from '../../../testing/api-venue'
 import type { World } from '../checker/world'
 import { venue } from '../venue'

@@ -1,5 +1,5 @@
 import { ClusterFailure, type Connection, type Txn } from '../../../cluster/model'
-import type { Random } from '../../../services/demonstration/house/random'
+import type { Random } from '../../../services/demo/venue/random'
 import { tell } from '../../bench/processes'
 
 /**

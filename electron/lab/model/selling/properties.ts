@@ -1,5 +1,5 @@
 import { key, liveOrders, type Order, read, type State, terminalNames, timedBlock } from './state'
-import { cardsOf } from './wishes/orders'
+import { cardsOf } from './requests/orders'
 
 type LiveOrders = ReturnType<typeof liveOrders>
 

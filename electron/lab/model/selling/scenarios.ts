@@ -1,6 +1,6 @@
 import type { RuleName } from './rules'
 import { key, type Left, type Order, timedBlock, type Value } from './state'
-import * as w from './wishes'
+import * as w from './requests'
 
 /** A small piece of a day at the counters. */
 export interface Scenario {

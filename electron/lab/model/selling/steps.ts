@@ -16,7 +16,7 @@ import {
   withTill,
 } from './state'
 import { fenceBasketTxn, fenceOrderTxn, tombstoneTxn } from './transactions'
-import type { ModelRequest } from './wishes/request'
+import type { ModelRequest } from './requests/request'
 
 /** Everything that can happen next. */
 export function stepsFrom(state: State, requests: readonly ModelRequest[], keeps: Keeps): Step<State>[] {

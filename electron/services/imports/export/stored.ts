@@ -7,7 +7,7 @@ import { venueOf } from '../../../replica'
 import { entriesOf } from '../../events'
 import { allOrders } from '../../orders'
 import { listKeys } from '../file/shapes'
-import { readVenueState } from '../house/terms'
+import { readVenueState } from '../venue/terms'
 
 interface Kind<Value> {
   prefix(): string

@@ -7,7 +7,7 @@ import { absent, put, remove } from '../../../cluster/txn'
 import { type Aggregate, keyspace, type User } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import { outweighs, personalKeys, personalKinds, phoneEnd, removal } from '../../customers'
-import { noneUnder } from '../house/batches'
+import { noneUnder } from '../venue/batches'
 import { fullWordsIn, hasOtherFirstName, isAlike, isNameless, sharesWord, unremarkedKey } from './like-names'
 import { once } from './once'
 import {

@@ -6,7 +6,7 @@ import { type Entry, floorId, otherPricesAtMost, partPricesAtMost } from '#share
 import { keyspace, planKey } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
 import { firstNames } from '../../settings'
-import { termsOf } from '../house/terms'
+import { termsOf } from '../venue/terms'
 import { listedPriceType, newPriceType } from './price-types'
 
 /* A file has a performance's prices by the names of its places; the house has them by ticket type. */

@@ -14,7 +14,7 @@ import { keyspace } from '../../../keyspace'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 import { found } from '../../../terminal/edit-record'
 import { partsOfNew, partsOfPrices, partsRemoved, requireOnlyBlocks } from '../../events'
-import { noneUnder } from '../house/batches'
+import { noneUnder } from '../venue/batches'
 import { openAddedPriceTypes } from './added-price-types'
 import { otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
 import {

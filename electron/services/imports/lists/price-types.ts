@@ -3,7 +3,7 @@ import { slugOf } from '#shared/events/event-details'
 import type { Entries } from '#shared/imports/entries'
 import { freeWords, namesFreePrice } from '#shared/imports/free-prices'
 import type { ReplicaState } from '../../../replica'
-import { singlePriceTypes, termsOf } from '../house/terms'
+import { singlePriceTypes, termsOf } from '../venue/terms'
 
 const usual = {
   child: /\b(child(ren)?|kids?|kind(er)?|juniors?|(under|u) ?(\d|1[0-8])s?)\b/,

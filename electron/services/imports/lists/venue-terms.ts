@@ -2,8 +2,8 @@ import { areaIdOf } from '#shared/halls/venue'
 import type { VenueArea, VenueTerms } from '#shared/imports/venue-terms'
 import { keyspace } from '../../../keyspace'
 import type { ReplicaState } from '../../../replica'
-import { agenciesAt } from '../../holds'
-import { termsOf } from '../house/terms'
+import { agenciesAt } from '../../house-seats'
+import { termsOf } from '../venue/terms'
 import { zonesOf } from './event-prices'
 
 export function venueTermsOf(state: ReplicaState): VenueTerms {

@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { endOf } from '#shared/holds/rules'
+import { endOf } from '#shared/house-seats/rules'
 import { type BlockTerms, whyOf } from '#shared/selling/block'
 import { holdRulesOf } from '../../../replica'
 import type { Actor } from '../../../terminal/audit-log'

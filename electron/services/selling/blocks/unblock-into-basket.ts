@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { withPartyShares } from '#shared/events/price-terms'
-import { maySell, ruleOf } from '#shared/holds/rules'
+import { maySell, ruleOf } from '#shared/house-seats/rules'
 import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import type { BlockKind } from '#shared/selling/block'

@@ -1,6 +1,6 @@
 import type { TicketType } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
-import { priceFor } from '../../../till/rules/offers'
+import { priceFor } from '../../../sale/rules/offers'
 import { withBest } from '../basket/requests'
 import { Key } from '../parts/controls'
 import { choose } from '../state/basket'

@@ -1,6 +1,6 @@
 import { look } from '../../../seat-map/occupancy/looks'
 import { areaOf, marksOf, seatKinds } from '../../../seat-plan/plan'
-import { priceFor } from '../../../till/rules/offers'
+import { priceFor } from '../../../sale/rules/offers'
 import { catalogue } from '../../../ui/text/language'
 import { toggled } from '../basket/requests'
 import { choose } from '../state/basket'

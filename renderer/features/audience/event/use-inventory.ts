@@ -8,7 +8,7 @@ import { planOfInventory } from '../../../seat-plan/plan'
 import { followFeed } from '../../../stores/follow-feed'
 import type { PlannedInventory } from '../../../stores/inventory'
 import { withInventoryChange } from '../../../stores/inventory-change'
-import { type Offer, offerForZone, offersOf, placesOf } from '../../../till/rules/offers'
+import { type Offer, offerForZone, offersOf, placesOf } from '../../../sale/rules/offers'
 import { useNow } from '../../../ui/use-now'
 import { boxOffice, useVisit, useWelcome } from '../state/visit'
 

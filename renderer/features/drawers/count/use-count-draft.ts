@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { z } from 'zod'
 import { id } from '#shared/base/ids'
 import { counted, type Shift } from '#shared/drawers/shift'
-import { recalled } from '../../../till/till-store'
+import { recalled } from '../../../sale/till-store'
 
 const countDraft = z.object({
   typed: z.record(z.string(), z.string()),

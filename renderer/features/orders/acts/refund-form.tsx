@@ -7,7 +7,7 @@ import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/
 import { throughAgency, waysBack } from '#shared/orders/way-back'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
-import { goodsInShort } from '../../../till/rules/goods'
+import { goodsInShort } from '../../../sale/rules/goods'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'

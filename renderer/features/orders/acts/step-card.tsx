@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
-import { outcomes, useAsking } from '../../../till/page-till'
+import { outcomes, useAsking } from '../../../sale/page-till'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'

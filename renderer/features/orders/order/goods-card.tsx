@@ -1,7 +1,7 @@
 import { keptGoods } from '#shared/codes/goods'
 import type { Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
-import { goodsName } from '../../../till/rules/goods'
+import { goodsName } from '../../../sale/rules/goods'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'

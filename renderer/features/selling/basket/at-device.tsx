@@ -1,7 +1,7 @@
 import { goodsRows } from '#shared/codes/goods'
-import type { DevicePayment } from '../../../till/payment/device-payment'
-import { type BillLine, billOf } from '../../../till/rules/bill'
-import { goodsInShort, goodsInWords } from '../../../till/rules/goods'
+import type { DevicePayment } from '../../../sale/payment/device-payment'
+import { type BillLine, billOf } from '../../../sale/rules/bill'
+import { goodsInShort, goodsInWords } from '../../../sale/rules/goods'
 import { counterText, named } from '../../../ui/text'
 import { EventHeading } from './event-heading'
 

@@ -1,7 +1,7 @@
 import { ShoppingBasket } from 'lucide-react'
 import { hasDonation } from '#shared/codes/goods'
 import { useDrawerQuestion } from '../../../stores/drawers'
-import { addsGoods, useBasketTool } from '../../../till/basket-tool'
+import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
 import {
   useApprovalRequest,
   useAsking,
@@ -10,7 +10,7 @@ import {
   useExchange,
   useLastSale,
   useTill,
-} from '../../../till/page-till'
+} from '../../../sale/page-till'
 import { loadedBeside, loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'

@@ -1,5 +1,5 @@
 import { Mailbox, X } from 'lucide-react'
-import { useTill } from '../../../till/page-till'
+import { useTill } from '../../../sale/page-till'
 import { IconButton } from '../../../ui/button'
 import { tenderText } from '../../../ui/text'
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { useTill } from '../../../till/page-till'
-import { isTillInUse } from '../../../till/till-store'
+import { useTill } from '../../../sale/page-till'
+import { isTillInUse } from '../../../sale/till-store'
 
 /** The last sale, while its cash is being corrected. The correction form replaces the sale's strip. */
 export const useCorrecting = create<{ orderId: string | undefined }>(() => ({ orderId: undefined }))

@@ -1,5 +1,5 @@
 import type { TicketLine } from '#shared/orders/order'
-import type { BillLine } from '../../../till/rules/bill'
+import type { BillLine } from '../../../sale/rules/bill'
 
 /** One expandable line for many seats with the same kind of ticket in the same part of the house. */
 export interface FoldedLine {

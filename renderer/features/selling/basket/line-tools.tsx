@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
-import { basketActs, quoting, useTill } from '../../../till/page-till'
+import { basketActs, quoting, useTill } from '../../../sale/page-till'
 import { basketText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'

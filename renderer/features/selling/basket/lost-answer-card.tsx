@@ -1,6 +1,6 @@
 import { CircleAlert, Clock } from 'lucide-react'
-import { payments } from '../../../till/page-till'
-import type { Attempt, Sale } from '../../../till/payment/sale'
+import { payments } from '../../../sale/page-till'
+import type { Attempt, Sale } from '../../../sale/payment/sale'
 import { Button } from '../../../ui/button'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { sellAgain } from '../acts'

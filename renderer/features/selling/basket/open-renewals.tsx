@@ -1,6 +1,6 @@
 import { useLocation } from 'wouter'
 import type { TicketLine } from '#shared/orders/order'
-import { useTill } from '../../../till/page-till'
+import { useTill } from '../../../sale/page-till'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

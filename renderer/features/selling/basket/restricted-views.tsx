@@ -1,6 +1,6 @@
 import { EyeOff } from 'lucide-react'
 import type { TicketLine } from '#shared/orders/order'
-import { restrictedViews } from '../../../till/rules/notices'
+import { restrictedViews } from '../../../sale/rules/notices'
 
 /** Names the basket's seats with a restricted view, and why, for as long as they are in it. */
 export function RestrictedViews({ lines }: { lines: readonly TicketLine[] }) {

@@ -1,7 +1,7 @@
 import { languageFor } from '#shared/base/venue-languages'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { useTerminal } from '../../../stores/terminal'
-import { useTill } from '../../../till/page-till'
+import { useTill } from '../../../sale/page-till'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { useIsAnswerKey } from '../../../ui/confirm-prompt'

@@ -8,7 +8,7 @@ import {
   useDrawers,
 } from '../../../stores/drawers'
 import { useUser } from '../../../stores/session'
-import { useBill, useTill } from '../../../till/page-till'
+import { useBill, useTill } from '../../../sale/page-till'
 import { drawerText } from '../../../ui/text/later'
 import { NoSaleForm } from '../../drawers/no-sale-form'
 import { OpeningForm } from '../../drawers/opening-form'

@@ -1,4 +1,4 @@
-import { currentBasket, useTill } from '../../../till/page-till'
+import { currentBasket, useTill } from '../../../sale/page-till'
 
 /** The event of this window's first ticket, held or only picked. */
 export const eventOfSale = (): string | undefined =>

@@ -1,4 +1,4 @@
-import { eventAvailability } from '../../../till/rules/availability'
+import { eventAvailability } from '../../../sale/rules/availability'
 import { counterText } from '../../../ui/text'
 
 /** How many places of an event can be bought, or why none can. */

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react'
 import { useEvents } from '../../../stores/events'
-import { exchangeInForce } from '../../../till/exchange/exchange-store'
-import { useExchange } from '../../../till/page-till'
+import { exchangeInForce } from '../../../sale/exchange/exchange-store'
+import { useExchange } from '../../../sale/page-till'
 import { eventInFront } from './event-in-front'
 
 /**

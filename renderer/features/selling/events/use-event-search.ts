@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { notify } from '../../../till/page-till'
-import { noticeOf } from '../../../till/rules/notices'
+import { notify } from '../../../sale/page-till'
+import { noticeOf } from '../../../sale/rules/notices'
 import { pause, terminal } from '../../../transport'
 
 const debounceMs = 120

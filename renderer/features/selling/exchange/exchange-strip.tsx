@@ -1,6 +1,6 @@
 import { ArrowLeftRight } from 'lucide-react'
-import { type Exchange, mayLeave } from '../../../till/exchange/exchange-store'
-import { useBill, useExchange } from '../../../till/page-till'
+import { type Exchange, mayLeave } from '../../../sale/exchange/exchange-store'
+import { useBill, useExchange } from '../../../sale/page-till'
 import { Button } from '../../../ui/button'
 import { useHelpTopic } from '../../../ui/help-topic'
 import { exchangeText } from '../../../ui/text'

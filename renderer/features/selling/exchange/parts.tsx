@@ -1,4 +1,4 @@
-import { useExchange } from '../../../till/page-till'
+import { useExchange } from '../../../sale/page-till'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
 
 /*

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { navigate } from 'wouter/use-hash-location'
-import { useExchange } from '../../../till/page-till'
+import { useExchange } from '../../../sale/page-till'
 import { orderPath } from '../../../ui/paths'
 
 /** Returns to a reservation's page once its new places are chosen: the cashier's next keys are for that order. */

@@ -1,5 +1,5 @@
 import { HandHeart } from 'lucide-react'
-import type { Bill } from '../../../till/rules/bill'
+import type { Bill } from '../../../sale/rules/bill'
 import { Button } from '../../../ui/button'
 import { basketText } from '../../../ui/text'
 import { useDesk } from '../desk'

@@ -1,4 +1,4 @@
-import type { HoldRule } from '#shared/holds/rules'
+import type { HoldRule } from '#shared/house-seats/rules'
 
 /** A kind of hold as the map draws it. */
 export function HoldLetter({ rule }: { rule: Pick<HoldRule, 'letter' | 'colour'> | undefined }) {

@@ -1,6 +1,6 @@
 import { typedMinor } from '#shared/base/money'
-import type { Adding, Notice } from '../../../till/rules/notices'
-import { mostAtOnce } from '../../../till/rules/picks'
+import type { Adding, Notice } from '../../../sale/rules/notices'
+import { mostAtOnce } from '../../../sale/rules/picks'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import type { CountWarning } from './typed-count'
 

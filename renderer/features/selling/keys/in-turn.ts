@@ -1,4 +1,4 @@
-import { exchanging, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
+import { exchanging, notify, useExchange, useNotice, useTill } from '../../../sale/page-till'
 import { focusPlace } from '../../../ui/focus-place'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
 import { keysWaitFor } from '../../../ui/next-screen'

@@ -1,4 +1,4 @@
-import type { Sale } from '../../../till/payment/sale'
+import type { Sale } from '../../../sale/payment/sale'
 
 /** The state that decides which commands are available. */
 export interface Situation {

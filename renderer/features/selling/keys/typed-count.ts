@@ -1,5 +1,5 @@
 import { likelyTenders, typedMinor } from '#shared/base/money'
-import { mostAtOnce } from '../../../till/rules/picks'
+import { mostAtOnce } from '../../../sale/rules/picks'
 
 /**
  * The meaning of digits typed before a price key: a ticket count, or the cash received. `ask`: they could be either, or

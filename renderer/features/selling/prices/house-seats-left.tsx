@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { maySell, ruleOf, usualHoldRules } from '#shared/holds/rules'
+import { maySell, ruleOf, usualHoldRules } from '#shared/house-seats/rules'
 import { useInventory } from '../../../stores/inventory'
 import { useUser } from '../../../stores/session'
 import { tonightPath } from '../../../ui/paths'

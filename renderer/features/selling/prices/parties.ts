@@ -1,8 +1,8 @@
 import type { Price } from '#shared/events/event'
 import { partyOf } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
-import { isNumbered } from '../../../till/rules/bill'
-import { sameKind } from '../../../till/rules/picks'
+import { isNumbered } from '../../../sale/rules/bill'
+import { sameKind } from '../../../sale/rules/picks'
 
 /** How many tickets `count` presses of a price's key add. For a party that lacks members, the first press adds those. */
 export function ticketsToAdd(

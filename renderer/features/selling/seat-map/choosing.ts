@@ -3,7 +3,7 @@ import type { GridIndex } from '../../../seat-map/grid-index'
 import { look } from '../../../seat-map/occupancy/looks'
 import type { Frame } from '../../../seat-map/use-gestures'
 import { labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
-import { numbersInWords } from '../../../till/rules/bill'
+import { numbersInWords } from '../../../sale/rules/bill'
 import { mapText } from '../../../ui/text'
 
 /** Seats that were chosen together: those to ask for, and those that somebody else has. */

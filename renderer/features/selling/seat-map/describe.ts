@@ -6,7 +6,7 @@ import { type Board, blockOf } from '../../../seat-map/occupancy/board'
 import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { areaOf, labelOf, marksOf, type Plan, rowOf, seatKinds } from '../../../seat-plan/plan'
-import { type Offer, offerForZone, priceFor } from '../../../till/rules/offers'
+import { type Offer, offerForZone, priceFor } from '../../../sale/rules/offers'
 import { counterText, formatMoney, named, placeText } from '../../../ui/text'
 
 export interface SeatFacts {

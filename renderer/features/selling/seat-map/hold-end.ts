@@ -1,4 +1,4 @@
-import { endOf, type HoldRules } from '#shared/holds/rules'
+import { endOf, type HoldRules } from '#shared/house-seats/rules'
 import type { BlockWhy } from '#shared/selling/block'
 import { timeZoneNow } from '../../../stores/terminal'
 import { dayAndTime } from '../../../ui/dates'

@@ -1,6 +1,6 @@
 import { Shapes, X } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
-import { ruleOf } from '#shared/holds/rules'
+import { ruleOf } from '#shared/house-seats/rules'
 import type { Board } from '../../../seat-map/occupancy/board'
 import {
   clearFilter,

@@ -1,4 +1,4 @@
-import { ruleOf } from '#shared/holds/rules'
+import { ruleOf } from '#shared/house-seats/rules'
 import { blockOf } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { areaOf } from '../../../seat-plan/plan'

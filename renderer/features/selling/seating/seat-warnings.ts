@@ -1,11 +1,11 @@
 import type { TicketLine } from '#shared/orders/order'
-import { notify, useNotice } from '../../../till/page-till'
+import { notify, useNotice } from '../../../sale/page-till'
 import {
   besideNotice,
   noOtherSeatsNotice,
   ordinarySeatsNotice,
   partedNotice,
-} from '../../../till/rules/notices'
+} from '../../../sale/rules/notices'
 import { counterText } from '../../../ui/text'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'

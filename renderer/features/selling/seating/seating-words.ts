@@ -1,7 +1,7 @@
 import { seatOf } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
 import type { Seating } from '#shared/selling/why-best'
-import { numbersInWords } from '../../../till/rules/bill'
+import { numbersInWords } from '../../../sale/rules/bill'
 import { counterText, named } from '../../../ui/text'
 
 /** A seat's door, its kind unless it is an ordinary seat, its area and its ticket name. */

@@ -1,7 +1,7 @@
 import { CreditCard } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { CardDeviceKind } from '#shared/cards/card-device'
-import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
+import type { AskedCard, DeviceWord } from '../../../sale/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'

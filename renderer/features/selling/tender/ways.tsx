@@ -1,4 +1,4 @@
-import { useTill } from '../../../till/page-till'
+import { useTill } from '../../../sale/page-till'
 import { ariaKeys } from '../../../ui/chord'
 import { classes } from '../../../ui/classes'
 import { printedKeys } from '../../../ui/kbd'

@@ -1,6 +1,6 @@
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { caughtUp } from '../../../../terminal/caught-up'
-import { termsOf } from '../../house/terms'
+import { termsOf } from '../../venue/terms'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
 import { once } from '../once'

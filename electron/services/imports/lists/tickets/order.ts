@@ -12,7 +12,7 @@ import { charged, ticketCharges } from '#shared/selling/charges'
 import { placeAt, type ReplicaState, settingOf, typesSelling, venueCharges } from '../../../../replica'
 import { found } from '../../../../terminal/edit-record'
 import { firstNames } from '../../../settings'
-import { termsOf } from '../../house/terms'
+import { termsOf } from '../../venue/terms'
 import { priceTypeOf } from '../price-types'
 
 /** What files say of an order. All else follows from this and from the house. */

@@ -1,6 +1,6 @@
 import { UserRound, X } from 'lucide-react'
-import { useBasketTool } from '../../../../till/basket-tool'
-import { useTill } from '../../../../till/page-till'
+import { useBasketTool } from '../../../../sale/basket-tool'
+import { useTill } from '../../../../sale/page-till'
 import { Button, IconButton } from '../../../../ui/button'
 import { Kbd } from '../../../../ui/kbd'
 import { loadedBeside } from '../../../../ui/loaded-later'

@@ -1,0 +1,83 @@
+import { seededRandom } from '../../electron/services/demo/venue/random'
+import type { Fault } from './faults'
+import { drawWalk } from './habits'
+import { prepareVenue, type VenueOptions } from './venue'
+import { inWords, type Press } from './press'
+import { shorten } from './shorten'
+import type { Broken } from './walk'
+
+export interface EveningOptions extends VenueOptions {
+  seed: number
+  /** No new walk starts after this time. */
+  lastsMs: number
+  /** Runs this one walk instead of random walks. */
+  only?: { show: string; presses: readonly Press[] } | undefined
+  /** The fault that was put back into this build. */
+  fault?: Fault | undefined
+  say(line: string): void
+}
+
+export interface Found extends Broken {
+  presses: readonly Press[]
+  words: string
+}
+
+export interface Evening {
+  walks: number
+  presses: number
+  found: Found | undefined
+  /** Findings that two retries did not reproduce. */
+  once: Found[]
+}
+
+/** The shows that walks sell: numbered seats in several zones, and standing places. */
+const shows = ['The Salt Road', 'Ferry', 'Songs for the Homeward Boat', 'Night Freight']
+const habitsOfWalk = 12
+/** The time limit for shortening a failing list of presses. */
+const shortenMs = 120_000
+
+/** Runs walk after walk on separate tills, until the time is over or a rule is broken. */
+export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
+  const { tills, seed, lastsMs, kills = false, only, fault, say } = options
+  const venue = await prepareVenue(options)
+  const evening: Evening = { walks: 0, presses: 0, found: undefined, once: [] }
+  const endsAt = performance.now() + lastsMs
+  try {
+    while (performance.now() < endsAt && !evening.found && !(only && evening.walks > 0)) {
+      const random = seededRandom('restless', seed, evening.walks)
+      const { show, presses } = only ?? {
+        show: random.pick(shows),
+        presses: drawWalk(random, { tills, length: habitsOfWalk, kills, favours: fault?.near }),
+      }
+      say(`${evening.walks + 1}. ${show}: ${inWords(presses)}`)
+      const broken = await venue.walk(show, presses)
+      evening.walks++
+      evening.presses += presses.length
+      if (!broken) continue
+      say(`broken: ${broken.how}`)
+      const stopsAt = performance.now() + shortenMs
+      let last = broken
+      const breaksAgain = async (shorter: readonly Press[]) => {
+        const again = await venue.walk(show, shorter)
+        if (again?.rule !== broken.rule) return false
+        last = again
+        return true
+      }
+      const sofar = presses.slice(0, broken.after + 1)
+      if (!(await breaksAgain(sofar)) && !(await breaksAgain(sofar))) {
+        // The machine was too busy, or the finding needs a rare coincidence.
+        say('not again in two tries')
+        evening.once.push({ ...broken, presses: sofar, words: `${show}: ${inWords(sofar)}` })
+        continue
+      }
+      // Nobody needs the fewest keys for a fault that is known.
+      const shortest = fault?.foundAs.test(last.how)
+        ? sofar
+        : await shorten(sofar, breaksAgain, () => performance.now() > stopsAt)
+      evening.found = { ...last, presses: shortest, words: `${show}: ${inWords(shortest)}` }
+    }
+    return evening
+  } finally {
+    await venue.remove()
+  }
+}

@@ -1,0 +1,38 @@
+import { usualAudienceRules } from '#shared/audience/audience'
+import { Refusal } from '#shared/contract/refusals'
+import { absent, put } from '../../cluster/txn'
+import { formatVersions, keyspace, releaseFormatVersion } from '../../keyspace'
+import { settingOf, venueFormatVersion } from '../../replica'
+import { raiseFor } from '../../terminal/raise-format-version'
+import type { StatusBoard } from '../../terminal/status'
+import type { TerminalParts } from '../../terminal/uses'
+
+/** A fixed seed makes the demonstration house the same everywhere, except for its dates. */
+const seed = 1
+
+/**
+ * @returns how many users it made
+ * @throws Refusal `ALREADY_SET_UP` when the cluster has data of its own.
+ */
+export async function fillWithDemo(terminal: TerminalParts, status: StatusBoard): Promise<number> {
+  const { connection, replica, clock, log } = terminal
+  if (settingOf(replica.state, 'demo')?.users.length) return 0
+  // Loaded on demand: a cluster needs the demo's texts and seat plans only once.
+  const { demoAdmin, loadDemo } = await import('./venue')
+  const loaded = await loadDemo({ connection, now: clock.now(), seed, log, onProgress: status.starting })
+  if (loaded.outcome === 'not-empty') throw new Refusal('ALREADY_SET_UP', {})
+  const marked = await connection.get(keyspace.config.demo.key())
+  if (marked) await replica.reached(marked.modRevision)
+  // Like every new house, it starts at this release's level.
+  await raiseFor(terminal, demoAdmin, releaseFormatVersion)
+  await keepLaterReservations(terminal)
+  return loaded.outcome === 'loaded' ? loaded.users : 0
+}
+
+/** This rule needs the raised level, so it cannot come with the rest of the house. */
+async function keepLaterReservations({ connection, replica }: TerminalParts) {
+  if (venueFormatVersion(replica.state) < formatVersions.changes) return
+  const { audience } = keyspace.config
+  const rules = audience.encode({ ...usualAudienceRules, reserveLaterForMs: 48 * 3_600_000 })
+  await connection.txn({ compare: [absent(audience.key())], success: [put(audience.key(), rules)] })
+}

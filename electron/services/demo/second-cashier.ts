@@ -1,0 +1,115 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { SecondCashierState, StoppedBecause } from '#shared/demo/contract'
+import { untilAnswered } from '../../cluster/until-answered'
+import { keyspace } from '../../keyspace'
+import { settingOf, type Told, toldState } from '../../replica'
+import type { Actor } from '../../terminal/audit-log'
+import { editRecord } from '../../terminal/edit-record'
+import type { TerminalParts } from '../../terminal/uses'
+import { cashier, type Desk } from './desk'
+import { closeShifts, shiftsOf } from './shift'
+import { type Pace, usualPace, work } from './work'
+
+export type { Desk } from './desk'
+
+/** The demonstration's second cashier. She is off at each start. */
+export interface SecondCashier extends Service<'secondCashier', 'turn'> {
+  /** Her state. She prefers `eventInView` until `left` aborts. @throws Refusal `DEMONSTRATION_ONLY` */
+  watch(eventInView: string | undefined, left: AbortSignal | undefined): Told<SecondCashierState>
+  close(): Promise<void>
+}
+
+interface Options extends TerminalParts {
+  /** Her terminal, opened at its first use. */
+  desk(): Promise<Desk>
+  pace?: Pace
+}
+
+export function createSecondCashier(options: Options): SecondCashier {
+  const { replica, log, pace = usualPace } = options
+  const state = toldState<SecondCashierState>({ isOn: false, name: cashier.name, tickets: 0 })
+  const inView = new Set<{ eventId: string }>()
+  const closing = new AbortController()
+  let switchedOff = new AbortController()
+  let turn = Promise.resolve()
+
+  const requireDemo = () => {
+    if (!settingOf(replica.state, 'demo')) throw new Refusal('DEMONSTRATION_ONLY', {})
+  }
+  const stop = (stopped?: StoppedBecause) => {
+    switchedOff.abort()
+    state.set({ ...state.state(), isOn: false, stopped })
+  }
+  /** Each spell of work waits until the one before has closed its shift. */
+  const inTurn = (spell: (desk: Desk) => Promise<void>) => {
+    const { signal } = closing
+    turn = turn
+      .then(async () => {
+        const desk = await untilAnswered(options.desk, { signal })
+        try {
+          await spell(desk)
+        } finally {
+          if (!signal.aborted) await untilAnswered(() => closeShifts(desk), { signal })
+        }
+      })
+      .catch((err: unknown) => {
+        if (signal.aborted) return
+        log.error({ 'event.action': 'second-cashier-failed', err }, 'the second cashier cannot go on')
+        stop('failed')
+      })
+  }
+  const start = () => {
+    switchedOff = new AbortController()
+    const off = switchedOff.signal
+    state.set({ isOn: true, name: cashier.name, tickets: 0 })
+    inTurn(async desk => {
+      const stopped = await work(desk, {
+        pace,
+        off,
+        closing: closing.signal,
+        inView: () => [...inView].map(({ eventId }) => eventId),
+        onSold: last => state.set({ ...state.state(), last, tickets: state.state().tickets + last.tickets }),
+      })
+      if (!off.aborted) stop(stopped)
+    })
+  }
+
+  // The application may have ended while she worked.
+  if (shiftsOf(options).length > 0) inTurn(async () => {})
+
+  return {
+    async turn(by, { isOn }) {
+      requireDemo()
+      if (!isOn) return stop()
+      await employ(options, by)
+      if (!state.state().isOn) start()
+    },
+    watch(eventId, left) {
+      requireDemo()
+      if (eventId !== undefined && left && !left.aborted) {
+        const view = { eventId }
+        inView.add(view)
+        left.addEventListener('abort', () => inView.delete(view), { once: true })
+      }
+      return state
+    },
+    close() {
+      closing.abort()
+      stop()
+      return turn
+    },
+  }
+}
+
+/** Makes her a member of staff, so that reports name her. She has no password, so nobody signs in as her. */
+async function employ(options: TerminalParts, by: Actor): Promise<void> {
+  const { username, name, role } = cashier
+  const edit = { kind: keyspace.user, key: keyspace.user.key(username), by, what: name }
+  const { state } = await editRecord(options, edit, known =>
+    known
+      ? { value: known }
+      : { value: { ...cashier, state: 'active' as const }, action: 'user-created', detail: { role } },
+  )
+  if (state !== 'active') throw new Refusal('ACCOUNT_DISABLED', {})
+}

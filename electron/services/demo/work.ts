@@ -1,0 +1,74 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { Refusal } from '#shared/contract/refusals'
+import type { SecondCashierState, StoppedBecause } from '#shared/demo/contract'
+import { ClusterFailure } from '../../cluster/model'
+import { untilAnswered } from '../../cluster/until-answered'
+import { nextCustomer } from './customer'
+import type { Desk } from './desk'
+import { clearUp, newSale, serve } from './serve'
+import { beInShift } from './shift'
+
+export interface Pace {
+  /** How long a customer's places are held, so that other tills see them change twice. */
+  decidingMs: number
+  betweenMs: number
+  /** After so many she stops, in case the switch was forgotten. */
+  customers: number
+}
+
+export const usualPace: Pace = { decidingMs: 1_500, betweenMs: 1_000, customers: 200 }
+
+/** So many customers in a row without a sale are no chance. */
+const failuresInARow = 20
+
+interface Spell {
+  pace: Pace
+  /** Aborts when she is switched off. */
+  off: AbortSignal
+  /** Aborts when the application ends. Her next start clears up what is left then. */
+  closing: AbortSignal
+  inView(): string[]
+  onSold(sale: NonNullable<SecondCashierState['last']>): void
+}
+
+/**
+ * Serves one customer after another. She waits while the cluster does not answer.
+ * @returns why she stopped; undefined if she was switched off
+ */
+export async function work(desk: Desk, spell: Spell): Promise<StoppedBecause | undefined> {
+  const { pace, off, closing } = spell
+  const { replica, clock, terminalId, log } = desk
+  const wait = (ms: number) => pause(ms, undefined, { signal: off })
+  let failures = 0
+  for (let served = 0; !off.aborted; served++) {
+    if (served === pace.customers) return 'enough'
+    if (failures === failuresInARow) return 'failed'
+    const customer = nextCustomer(replica.state, {
+      inView: spell.inView(),
+      nowMs: clock.now(),
+      random: Math.random,
+    })
+    if (!customer) return 'few-left'
+    const sale = newSale()
+    let isMade = true
+    try {
+      await beInShift(desk)
+      await serve(desk, sale, customer, () => wait(pace.decidingMs))
+    } catch (err) {
+      if (!off.aborted && !(err instanceof Refusal || err instanceof ClusterFailure)) throw err
+      log.debug({ 'event.action': 'second-cashier-sold-nothing', err }, 'a customer was not served')
+      closing.throwIfAborted()
+      isMade = await untilAnswered(() => clearUp(desk, sale), { signal: closing })
+    }
+    failures = isMade ? 0 : failures + 1
+    if (isMade)
+      spell.onSold({
+        terminalId,
+        eventName: customer.eventName,
+        eventStart: customer.eventStart,
+        tickets: customer.count,
+      })
+    await wait(pace.betweenMs).catch(() => {})
+  }
+  return undefined
+}

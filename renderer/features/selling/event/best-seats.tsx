@@ -1,0 +1,47 @@
+import { Popover } from '@base-ui/react/popover'
+import { Armchair } from 'lucide-react'
+import { useState } from 'react'
+import type { InventoryFacts } from '../../../stores/inventory'
+import { useSelling } from '../../../stores/use-selling'
+import { useTill } from '../../../sale/page-till'
+import { classes } from '../../../ui/classes'
+import { floatingLook } from '../../../ui/floating-look'
+import { Kbd } from '../../../ui/kbd'
+import { counterText } from '../../../ui/text'
+import type { Choice } from '../choice'
+import { keyOf } from '../keys/keys'
+import { BestGroups } from './best-groups'
+
+/** Offers the best groups of the chosen price zone, with the reasons for each; one click holds it. */
+export function BestSeats({ choice }: { choice: Choice<InventoryFacts> }) {
+  const [isOpen, setOpen] = useState(false)
+  const canSell = useSelling().is === 'possible'
+  const saleIsOpen = useTill(state => state.sale.step === 'open')
+  if (choice.chosen?.type.sells.by !== 'zones') return null
+  return (
+    <Popover.Root open={isOpen} onOpenChange={setOpen}>
+      <Popover.Trigger
+        disabled={!canSell || !saleIsOpen || choice.chosen.whyNot !== undefined}
+        className="absolute top-full right-3 z-5 narrow:static inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-2 text-label enabled:hover:bg-hover disabled:text-ink-off"
+      >
+        <Armchair size={15} aria-hidden />
+        <span className="narrow:sr-only">{counterText.bestSeats}</span>
+        <span className="narrow:hidden">
+          <Kbd>{keyOf('best')}</Kbd>
+        </span>
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Positioner side="bottom" align="end" sideOffset={6} className="z-20">
+          <Popover.Popup
+            aria-label={counterText.bestSeats}
+            // The next Enter must sell, not reopen this popup.
+            finalFocus={false}
+            className={classes(floatingLook, 'w-88 overflow-hidden')}
+          >
+            <BestGroups chosen={choice.chosen} onTaken={() => setOpen(false)} />
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  )
+}

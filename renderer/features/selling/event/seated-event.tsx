@@ -1,0 +1,87 @@
+import { useCallback, useMemo } from 'react'
+import { gridIndexOf } from '../../../seat-map/grid-index'
+import { createBoard } from '../../../seat-map/occupancy/board'
+import { look } from '../../../seat-map/occupancy/looks'
+import { zoneColour } from '../../../seat-map/palette'
+import { areaOf } from '../../../seat-plan/plan'
+import { type InventoryFacts, useSeatPlan } from '../../../stores/inventory'
+import { useTerminal } from '../../../stores/terminal'
+import { useTill } from '../../../sale/page-till'
+import { canChange, toggleSeat } from '../acts'
+import { useChoice } from '../choice'
+import { behindKeys } from '../keys/in-turn'
+import { askAboutBlocked } from '../seat-map/blocked-seats'
+import type { Chosen } from '../seat-map/choosing'
+import { describeSeat } from '../seat-map/describe'
+import { endInWords } from '../seat-map/hold-end'
+import { SeatMap } from '../seat-map/seat-map'
+import { takeSeats } from '../seat-map/take-seats'
+import { useLiveBoard } from './live-board'
+import { OfferChips } from './offer-chips'
+import { seatOffersOf } from './seat-offers'
+
+/**
+ * A house with numbered seats: its zones, map and legend. This component does not read seat states, so a changed seat
+ * redraws only itself and its counts.
+ */
+export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
+  const { event, zones } = inventory
+  const choice = useChoice(inventory)
+  const { plan, grid, board } = usePlan()
+  const { offers } = choice
+  useLiveBoard(board, event.eventId, offers)
+  const terminalId = useTerminal(state => state.welcome?.terminalId)
+  const isChecking = useTill(state => state.sale.step === 'checking')
+
+  const seatOffers = useMemo(() => seatOffersOf(plan.zones, offers), [plan, offers])
+  const zoneColours = useMemo(
+    () => plan.zones.map(zone => zoneColour(seatOffers.findIndex(own => own.zones.includes(zone)))),
+    [plan, seatOffers],
+  )
+  const describe = useCallback(
+    (index: number) =>
+      describeSeat(
+        {
+          board,
+          offers,
+          zones,
+          currency: event.currency,
+          terminalId,
+          untilOf: why => endInWords(board.holdRules, why, event.start),
+        },
+        index,
+      ),
+    [board, offers, zones, event.currency, event.start, terminalId],
+  )
+  const toggle = (index: number) => {
+    const place = { eventId: event.eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 }
+    const zone = plan.zones[plan.zone[index] ?? 0] ?? ''
+    behindKeys(() => {
+      if (board.looks[index] !== look.blocked) toggleSeat(place, zone)
+      else if (canChange()) askAboutBlocked(event.eventId, { board, describe }, [index])
+    })
+  }
+  return (
+    <>
+      <OfferChips choice={choice} board={board} seatOffers={seatOffers} />
+      <SeatMap
+        // The map remembers seats by their index, which means nothing in other sections.
+        key={plan.areas.map(({ about }) => `${about.sectionId} ${about.version}`).join()}
+        plan={plan}
+        grid={grid}
+        board={board}
+        zoneColours={zoneColours}
+        describe={describe}
+        onToggle={toggle}
+        onTake={(chosen: Chosen) => behindKeys(() => takeSeats(event.eventId, plan, chosen))}
+        hasUnknown={isChecking}
+      />
+    </>
+  )
+}
+
+/** The shown house's plan, grid index and board. They stay the same objects until the next snapshot. */
+function usePlan() {
+  const plan = useSeatPlan()
+  return useMemo(() => ({ plan, grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])
+}

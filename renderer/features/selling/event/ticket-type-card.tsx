@@ -1,0 +1,145 @@
+import type { TicketType } from '#shared/events/event'
+import type { InventoryFacts } from '../../../stores/inventory'
+import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
+import { fullness, placesAvailability } from '../../../sale/rules/availability'
+import type { Offer } from '../../../sale/rules/offers'
+import { classes } from '../../../ui/classes'
+import { shortDay, timeOfDay } from '../../../ui/dates'
+import { Meter } from '../../../ui/meter'
+import { Money } from '../../../ui/money'
+import { count, counterText, named } from '../../../ui/text'
+import { useDesk } from '../desk'
+import { priceInWords } from '../prices/price-words'
+import { PriceSteppers } from './price-steppers'
+import { usePlacesOf } from './use-places-of'
+
+/** How many prices a collapsed card shows. The chosen card shows all, each with its stepper. */
+const pricesShown = 3
+
+export interface TicketTypeCardProps {
+  inventory: InventoryFacts
+  offer: Offer
+  isChosen: boolean
+}
+
+/** One ticket type: its prices, what is left, and when it is chosen a stepper for each price. */
+export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardProps) {
+  const { type, whyNot } = offer
+  const places = usePlacesOf(type)
+  const status = places && placesAvailability(places)
+  if (whyNot) return <ClosedCard offer={offer} isChosen={isChosen} />
+  return (
+    <li
+      className={classes(
+        'relative overflow-hidden rounded-card border bg-surface shadow-raised',
+        isChosen ? 'border-accent-fill outline outline-accent-fill -outline-offset-2' : 'border-line',
+      )}
+    >
+      <Stripe type={type} />
+      <button
+        type="button"
+        aria-pressed={isChosen}
+        onClick={() => useDesk.setState({ ticketType: type.type })}
+        className={classes(
+          'flex min-h-18 w-full items-center gap-x-4 py-2 pr-4 pl-5 text-left -outline-offset-2',
+          !isChosen && 'hover:bg-hover',
+        )}
+      >
+        <span className="min-w-0 grow">
+          <span className="block truncate text-tender">{named(type.name)}</span>
+          <span className="block truncate text-ink-faint text-meta">{notes(type)}</span>
+        </span>
+        {!isChosen && <Prices type={type} currency={inventory.event.currency} />}
+        {places && (
+          <span className="w-26 shrink-0 text-right">
+            {status === 'sold-out' ? (
+              <span className="block text-ink-soft text-panel">{counterText.standing['sold-out']}</span>
+            ) : (
+              <span className={classes('block text-figure', status === 'low' && 'text-warn')}>
+                {count(places.left)}
+              </span>
+            )}
+            <span className="block text-ink-faint text-meta">
+              {status === 'sold-out'
+                ? counterText.placesInAll(places.capacity)
+                : counterText.ofLeft(places.capacity)}
+            </span>
+            <Meter
+              share={fullness(places)}
+              tone={status === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
+              className="mt-1"
+            />
+          </span>
+        )}
+      </button>
+      {isChosen && <PriceSteppers inventory={inventory} offer={offer} left={places?.left ?? 0} />}
+    </li>
+  )
+}
+
+function notes(type: TicketType): string {
+  const { perOrder } = type.limits
+  return [
+    type.validOn?.map(day => shortDay(day, timeZoneNow())).join(', '),
+    type.note && named(type.note),
+    perOrder && counterText.perOrder(perOrder),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+}
+
+function Prices({ type, currency }: { type: TicketType; currency: string }) {
+  const more = type.prices.length - pricesShown
+  return (
+    <span className="grid w-37.5 shrink-0 grid-cols-[minmax(0,1fr)_auto] gap-x-2 text-meta narrow:hidden">
+      {type.prices.slice(0, pricesShown).map(({ priceType, priceMinor, ...price }) => (
+        <span key={priceType} className="contents">
+          <span className="truncate text-ink-soft">{priceInWords(price)}</span>
+          <span className="text-right font-semibold tabular-nums">
+            <Money minor={priceMinor} currency={currency} />
+          </span>
+        </span>
+      ))}
+      {more > 0 && <span className="text-ink-faint">{counterText.morePrices(more)}</span>}
+    </span>
+  )
+}
+
+/** A ticket type that is not on sale, with the reason. */
+function ClosedCard({ offer: { type, whyNot }, isChosen }: { offer: Offer; isChosen: boolean }) {
+  const timeZone = useTimeZone()
+  const at = (instant: string) => [shortDay(instant, timeZone), timeOfDay(instant, timeZone)] as const
+  return (
+    <li
+      aria-current={isChosen || undefined}
+      className={classes(
+        'flex min-h-14 items-center justify-between gap-4 rounded-card border px-5 py-2',
+        isChosen ? 'border-accent-fill outline outline-accent-fill -outline-offset-2' : 'border-line',
+      )}
+    >
+      <span className="min-w-0">
+        <span className="block truncate text-ink-soft text-panel">{named(type.name)}</span>
+        <span className="block truncate text-ink-faint text-meta">
+          {whyNot === 'ended' && type.salesUntil
+            ? counterText.saleEnded(...at(type.salesUntil))
+            : whyNot === 'not-yet' && type.salesFrom
+              ? counterText.saleBegins(...at(type.salesFrom))
+              : notes(type)}
+        </span>
+      </span>
+      {whyNot && <span className="shrink-0 text-ink-soft text-panel">{counterText.whyNot[whyNot]}</span>}
+    </li>
+  )
+}
+
+const stripes: Record<string, string> = { pink: 'bg-type-pink', blue: 'bg-type-blue', green: 'bg-type-green' }
+
+/** A stripe in the colour that the ticket type is named after. The name is always shown beside it. */
+function Stripe({ type }: { type: TicketType }) {
+  return (
+    <span
+      aria-hidden
+      className={classes('absolute inset-y-0 left-0 w-1.5', stripes[type.type] ?? 'bg-line-strong')}
+    />
+  )
+}

@@ -1,182 +1,131 @@
+/** The layers of `electron/`, from the top. Imports run only downwards. The entry files stand above all of them. */
+const layers = [
+  'tools',
+  'hosts',
+  'application',
+  'services',
+  'terminal',
+  'checks',
+  'data',
+  'cluster',
+  'platform',
+]
+
+const forHosts = [
+  'electron/application/router',
+  'electron/application/startup',
+  'electron/application/web/serving',
+  'electron/cluster/data-folder',
+  'electron/hosts/launch',
+]
+
 /**
- * Who may import whom. Each folder or entry of `electron/` and `renderer/` names the others it may import; `shared/`
- * is open to all of them and imports nothing above it. Tests may import what they need, and nothing imports tests.
+ * Within that order, each folder or entry file names the others that it may import. All of them may import `shared/`, which
+ * imports nothing else. Tests may import what they need, and nothing imports a test.
  */
 const mayImport = {
-  'electron/logging': [],
-  // On Windows it starts a script of its own.
-  'electron/platform': ['electron/own-process/child-command.ts'],
-  'electron/files': [],
-  'electron/installation': [],
-  'electron/own-process': [],
-  'electron/cluster': ['electron/files', 'electron/own-process'],
-  'electron/keyspace': ['electron/cluster/model.ts'],
-  'electron/data-folder': ['electron/cluster', 'electron/files'],
-  'electron/replica': ['electron/cluster', 'electron/keyspace'],
-  'electron/audit': ['electron/cluster', 'electron/keyspace', 'electron/own-process'],
-  'electron/warehouse': ['electron/cluster', 'electron/keyspace', 'electron/own-process', 'electron/replica'],
-  'electron/keeper': [
-    'electron/cluster',
-    'electron/data-folder',
-    'electron/files',
-    'electron/installation',
-    'electron/logging',
-    'electron/own-process',
-    // It repeats its work, and tells its news, as a terminal does.
-    'electron/replica/told-state.ts',
-    'electron/terminal/clock.ts',
-    'electron/terminal/background-job.ts',
+  'electron/platform': [],
+  'electron/cluster/etcd': [],
+  'electron/cluster/background-job.ts': ['electron/cluster/etcd/model.ts'],
+  'electron/cluster/data-folder': ['electron/cluster/etcd'],
+  'electron/cluster/node-agent': ['electron/cluster'],
+  'electron/data/keyspace': ['electron/cluster/etcd/model.ts'],
+  'electron/data/replica': ['electron/cluster/etcd', 'electron/data/keyspace'],
+  'electron/data/warehouse': ['electron/cluster/etcd', 'electron/data'],
+  'electron/checks/audit': ['electron/cluster/etcd', 'electron/data/keyspace'],
+  // The report check reads the reports to compare them, but uses none of their arithmetic.
+  'electron/checks/report-check': [
+    'electron/cluster/etcd',
+    'electron/data/keyspace',
+    'electron/data/warehouse/read-now.ts',
+    'electron/data/warehouse/reports/read.ts',
+    'electron/data/warehouse/store.ts',
+    'electron/data/warehouse/summary/workbook.ts',
   ],
   'electron/terminal': [
-    'electron/cluster',
-    'electron/keeper/index.ts',
-    'electron/keyspace',
-    'electron/replica',
-  ],
-  'electron/capabilities': [
-    'electron/cluster',
-    'electron/data-folder',
-    'electron/services',
-    'electron/terminal',
+    'electron/cluster/background-job.ts',
+    'electron/cluster/etcd',
+    'electron/cluster/node-agent/index.ts',
+    'electron/data/keyspace',
+    'electron/data/replica',
   ],
   'electron/services': [
-    'electron/keeper/index.ts',
+    'electron/checks/audit',
+    'electron/cluster/background-job.ts',
+    'electron/cluster/data-folder',
+    'electron/cluster/etcd',
+    'electron/cluster/node-agent/index.ts',
+    'electron/data',
+    'electron/terminal',
     'resources/demo',
-    'electron/terminal',
-    'electron/data-folder',
-    'electron/audit',
-    'electron/cluster',
-    'electron/files',
-    'electron/installation',
-    'electron/keyspace',
-    'electron/own-process',
-    'electron/replica',
-    'electron/warehouse',
   ],
-  // The book-keeper reads the reports to compare them, but uses none of their arithmetic.
-  'electron/book-keeper': [
-    'electron/cluster',
-    'electron/keyspace',
-    'electron/warehouse/read-now.ts',
-    'electron/warehouse/reports/read.ts',
-    'electron/warehouse/store.ts',
-    'electron/warehouse/summary/workbook.ts',
-  ],
-  'electron/router': [
-    'electron/keeper/index.ts',
-    'electron/capabilities',
+  'electron/application/capabilities': [
+    'electron/cluster/data-folder',
+    'electron/cluster/etcd',
     'electron/services',
     'electron/terminal',
-    'electron/replica',
-    'electron/cluster/model.ts',
   ],
-  'electron/house-server': [
-    // The audience's window is served with the browser host's parts.
-    'electron/browser-host/access.ts',
-    'electron/browser-host/keep-alive.ts',
-    'electron/browser-host/serve-files.ts',
-    'electron/browser-host/serve-sockets.ts',
-    'electron/hosting/page-files.ts',
-    'electron/capabilities',
-    'electron/terminal',
-    'electron/replica',
-    'electron/router',
+  'electron/application/router': [
+    'electron/application/capabilities',
+    'electron/cluster/etcd/model.ts',
+    'electron/cluster/node-agent/index.ts',
+    'electron/data/replica',
     'electron/services',
-  ],
-  'electron/app': [
-    'electron/keeper/index.ts',
-    'electron/hosting/page-files.ts',
-    'electron/house-server',
-    'electron/installation',
-    'electron/cluster',
-    'electron/data-folder',
-    'electron/capabilities',
     'electron/terminal',
-    'electron/keyspace',
-    'electron/replica',
-    'electron/router',
+  ],
+  'electron/application/web': [
+    'electron/application/capabilities',
+    'electron/application/router',
+    'electron/data/replica',
     'electron/services',
+    'electron/terminal',
   ],
-  // Hosting parses the command line, which includes the flags for reaching the cluster.
-  'electron/hosting': [
-    'electron/own-process/control.ts',
-    'electron/installation',
-    'electron/app',
-    'electron/cluster/access',
-    'electron/data-folder',
-    'electron/logging',
+  'electron/application/startup': [
+    'electron/application',
+    'electron/cluster/background-job.ts',
+    'electron/cluster/data-folder',
+    'electron/cluster/etcd',
+    'electron/cluster/node-agent/index.ts',
+    'electron/data/keyspace',
+    'electron/data/replica',
+    'electron/services',
+    'electron/terminal',
   ],
-  'electron/browser-host': [
-    'electron/installation',
-    'electron/app',
-    'electron/data-folder',
-    'electron/hosting',
-    'electron/router',
+  // It parses the command line, which includes the flags for reaching the cluster.
+  'electron/hosts/launch': [
+    'electron/application/startup',
+    'electron/application/web/serving',
+    'electron/cluster/data-folder',
+    'electron/cluster/etcd/access',
   ],
-  'electron/desktop': [
-    'electron/app',
-    'electron/data-folder',
-    'electron/hosting',
-    // For the exit status that tells the installed command to open the browser.
-    'electron/installation',
-    'electron/router',
-    'resources/icons',
+  'electron/hosts/browser': forHosts,
+  'electron/hosts/desktop': [...forHosts, 'resources/icons'],
+  'electron/hosts/cli': [
+    'electron/checks',
+    'electron/cluster/data-folder',
+    'electron/cluster/etcd',
+    'electron/cluster/node-agent/index.ts',
+    'electron/data',
+    'electron/hosts/launch',
+    'electron/services',
+    'electron/terminal',
   ],
-  'electron/host.ts': ['electron/browser-host'],
+  'electron/main.ts': [...forHosts, 'electron/hosts/desktop'],
+  'electron/host.ts': ['electron/hosts/browser'],
   'electron/command.ts': [
-    'electron/browser-host',
-    'electron/cli',
-    'electron/data-folder',
-    'electron/hosting/flags.ts',
-    'electron/installation',
-  ],
-  'electron/packaging': [
-    // The packages get the Electron that `npm start` runs.
-    'resources/start',
-    'electron/cluster/local',
-    'electron/data-folder',
-    'electron/files',
-    'electron/installation',
-    'electron/logging',
-  ],
-  'electron/main.ts': [
-    'electron/app',
-    'electron/data-folder',
-    'electron/desktop',
-    'electron/hosting',
-    'electron/installation',
-    'electron/logging',
-    'electron/router',
+    'electron/cluster/data-folder',
+    'electron/hosts/browser',
+    'electron/hosts/cli',
+    'electron/hosts/launch/flags.ts',
   ],
   'electron/preload.ts': [],
-  'electron/cli': [
-    'electron/own-process/control.ts',
-    'electron/keeper/index.ts',
-    'electron/installation',
-    'electron/book-keeper',
-    'electron/audit',
-    'electron/cluster',
-    'electron/data-folder',
-    'electron/terminal',
-    // Commands read their flags as the hosts do.
-    'electron/hosting/options.ts',
-    // The self-test starts a till as the hosts do.
-    'electron/hosting/flags.ts',
-    'electron/hosting/launch.ts',
-    'electron/keyspace',
-    // The two commands that serve developers.
-    'electron/lab/bench/index.ts',
-    'electron/lab/campaign/index.ts',
-    'electron/logging',
-    // Import and export use the halls' service, which reads a replica.
-    'electron/replica',
-    'electron/services',
-    'electron/warehouse',
+  // The tools test, measure and package the product, with the Electron that `npm start` runs.
+  'electron/tools': ['electron/', 'resources/start'],
+  'electron/tools/packaging': [
+    'electron/cluster/data-folder',
+    'electron/cluster/etcd/local',
+    'resources/start',
   ],
-  // The laboratory measures and breaks the product, so it may import all of it.
-  'electron/lab': ['electron/'],
-  // The tests of the packages start the Electron that `npm start` runs.
-  'electron/testing': ['electron/', 'resources/start'],
   'renderer/transport': [],
   'renderer/ui': ['renderer/transport'],
   'renderer/seat-plan': [],
@@ -224,47 +173,49 @@ const mayImport = {
 }
 
 /**
- * The floors of `electron/services` and of `renderer/features`, from the ground up. A capability imports only those
+ * The order of `electron/services` and of `renderer/features`, from the bottom up. A capability imports only those
  * before it. For what it needs from above, a service offers a subscription, and a feature a slot.
  */
-const floors = {
+const capabilityOrder = {
   'electron/services': [
     ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
     ...['drawers', 'selling', 'signing', 'paper', 'cards', 'door'],
-    ...['events', 'moves', 'holds', 'cancelling', 'demonstration', 'training', 'imports'],
+    ...['events', 'moves', 'house-seats', 'cancelling', 'demo', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting', 'accounts'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
-    ...['organisers', 'audience', 'api'],
+    ...['promoters', 'audience', 'api'],
     ...['pick-ups', 'packs', 'seasons'],
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers', 'door'],
-    ...['selling', 'orders', 'events', 'moves', 'cancelling', 'demonstration', 'training'],
+    ...['selling', 'orders', 'events', 'moves', 'cancelling', 'demo', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api', 'pick-ups', 'holds', 'packs', 'seasons', 'imports'],
+    ...['promoters', 'audience', 'api', 'pick-ups', 'house-seats', 'packs', 'seasons', 'imports'],
     ...['tonight', 'help'],
   ],
 }
 
-const openToCore = ['electron/platform']
-
 /** Packages that only the listed parts may import. */
 const packageHomes = {
-  electron: ['electron/main.ts', 'electron/preload.ts', 'electron/desktop'],
-  // Benches compare our client with plain etcd3. The campaign uses it for its witness's watch and for faults that
+  electron: ['electron/main.ts', 'electron/preload.ts', 'electron/hosts/desktop'],
+  // Benches compare our client with plain etcd3. The chaos test uses it for its independent watch and for faults that
   // administer the cluster. Tests create etcd users, which the application never does.
-  etcd3: ['electron/cluster', 'electron/lab/bench', 'electron/lab/campaign', 'electron/testing'],
+  etcd3: ['electron/cluster/etcd', 'electron/tools/bench', 'electron/tools/chaos', 'electron/tools/testing'],
   // A bench duplicates sales until its reporting copy has millions of tickets. The store has no such operation.
-  '@duckdb': ['electron/warehouse', 'electron/lab/bench'],
-  koffi: ['electron/platform/windows', 'electron/testing'],
-  ws: ['electron/browser-host', 'electron/house-server', 'electron/router', 'electron/testing'],
+  '@duckdb': ['electron/data/warehouse', 'electron/tools/bench'],
+  koffi: ['electron/platform/os/windows', 'electron/tools/testing'],
+  ws: [
+    'electron/hosts/browser',
+    'electron/application/web',
+    'electron/application/router',
+    'electron/tools/testing',
+  ],
   'pino(-roll)?': [
-    'electron/own-process',
-    'electron/logging',
-    'electron/cli',
-    'electron/lab',
-    'electron/testing',
+    'electron/platform/processes',
+    'electron/platform/logging',
+    'electron/hosts/cli',
+    'electron/tools',
   ],
   'react(-dom)?': ['renderer'],
 }
@@ -273,42 +224,45 @@ const test = '\\.test\\.tsx?$'
 /** Returns a pattern that matches everything in a folder, or one file. */
 const pattern = path => `^${path.replaceAll('.', '\\.')}${/(\.tsx?|\/)$/.test(path) ? '' : '/'}`
 
-const layers = Object.entries(mayImport).map(([layer, allowed]) => ({
+const downwards = layers.slice(1).map((layer, n) => ({
+  name: `electron/${layer} imports no layer above it`,
+  severity: 'error',
+  from: { path: `^electron/${layer}/`, pathNot: test },
+  to: { path: `^electron/(${layers.slice(0, n + 1).join('|')})/` },
+}))
+
+const rows = Object.entries(mayImport).map(([layer, allowed]) => ({
   name: `${layer} imports only what it may`,
   severity: 'error',
   from: { path: pattern(layer), pathNot: test },
   to: {
     path: '^(electron|renderer|e2e|resources)/',
-    // A separate rule checks that only the logger's type is imported.
-    pathNot: [
-      layer,
-      ...allowed,
-      ...(layer.startsWith('electron/') ? openToCore : []),
-      'electron/logging/log.ts',
-    ].map(pattern),
+    pathNot: [layer, ...allowed, ...(layer.startsWith('electron/') ? ['electron/platform'] : [])].map(
+      pattern,
+    ),
   },
 }))
 
 /** A service's `index.ts` says what others may use. A feature's is in the first script, so it must not hand out screens. */
-const doors = { 'electron/services': 'index\\.ts$', 'renderer/features': '' }
+const entryPoints = { 'electron/services': 'index\\.ts$', 'renderer/features': '' }
 
-const stairs = Object.entries(floors).flatMap(([house, names]) => [
+const capabilityRules = Object.entries(capabilityOrder).flatMap(([home, names]) => [
   ...names.map((name, n) => ({
-    name: `${house}/${name} imports only from lower floors`,
+    name: `${home}/${name} imports only lower capabilities`,
     severity: 'error',
-    from: { path: `^${house}/${name}/`, pathNot: test },
+    from: { path: `^${home}/${name}/`, pathNot: test },
     to: {
-      path: `^${house}/`,
+      path: `^${home}/`,
       pathNot: [
-        `^${house}/${name}/`,
-        ...names.slice(0, n).map(lower => `^${house}/${lower}/${doors[house]}`),
+        `^${home}/${name}/`,
+        ...names.slice(0, n).map(lower => `^${home}/${lower}/${entryPoints[home]}`),
       ],
     },
   })),
   {
-    name: `every part of ${house} has its floor`,
+    name: `every part of ${home} has its position`,
     severity: 'error',
-    from: { path: `^${house}/`, pathNot: `^${house}/(${names.join('|')})/` },
+    from: { path: `^${home}/`, pathNot: `^${home}/(${names.join('|')})/` },
     to: {},
   },
 ])
@@ -323,8 +277,9 @@ const packages = Object.entries(packageHomes).map(([name, homes]) => ({
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...layers,
-    ...stairs,
+    ...downwards,
+    ...rows,
+    ...capabilityRules,
     ...packages,
     {
       name: 'every part has its row in the table',
@@ -365,18 +320,18 @@ module.exports = {
       from: {
         path: '^electron/',
         pathNot: [
-          '^electron/(logging|hosting|packaging|testing|cli|lab)/',
-          '^electron/(main|keeper/keeper)\\.ts$',
+          '^electron/(platform/logging|hosts/launch|hosts/cli|tools)/',
+          '^electron/(main|cluster/node-agent/keeper)\\.ts$',
           test,
         ],
       },
-      to: { path: '^electron/logging/', dependencyTypesNot: ['type-only'] },
+      to: { path: '^electron/platform/logging/', dependencyTypesNot: ['type-only'] },
     },
     {
-      name: 'only tests and the laboratory import the testing tools',
+      name: 'only tests and tools import the testing tools',
       severity: 'error',
-      from: { pathNot: ['^electron/(testing|lab)/', '^e2e/', test] },
-      to: { path: '^electron/testing/' },
+      from: { pathNot: ['^electron/tools/', '^e2e/', test] },
+      to: { path: '^electron/tools/testing/' },
     },
     {
       name: 'nothing imports a test',

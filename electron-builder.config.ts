@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import type { Configuration } from 'electron-builder'
-import { applicationId } from './electron/installation'
+import { applicationId } from './electron/platform/installation'
 
 /**
- * The desktop application, as `npm run package` has it packed (electron/packaging/desktop.ts). The page and the main
+ * The desktop application, as `npm run package` has it packed (electron/tools/packaging/desktop.ts). The page and the main
  * process are bundled, so only what the main process loads at run time is packed beside them: package.json's
  * `dependencies`.
  */

@@ -4,13 +4,13 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 // No test serves phones, guests or programs beyond this computer.
 process.env.TICKETCD_SERVE_AT = '127.0.0.1'
 
-const campaign = 'electron/lab/campaign/**/*.{etcd,long}.test.ts'
+const chaos = 'electron/tools/chaos/**/*.{etcd,long}.test.ts'
 /** The tests with one node that `npm test` runs. All others belong to `npm run test:long`. */
 const engine = [
-  'cluster/*/*',
-  'replica/*',
+  'cluster/etcd/*/*',
+  'data/replica/*',
   'terminal/*',
-  'audit/audit-keyspace',
+  'checks/audit/audit-keyspace',
   'services/selling/{selling,unknown-after}',
   'services/selling/baskets/{baskets,dead-lease}',
   'services/selling/changes/{refund-limits,ways-back}',
@@ -20,7 +20,7 @@ const engine = [
 const named = (suffix: string) => `{shared,electron,renderer,resources,e2e}/**/*.${suffix}.test.ts`
 /** What takes milliseconds can take seconds on a busy machine. */
 const expect = { poll: { timeout: 15_000 } }
-const seeded = 'electron/testing/seed-each-test.ts'
+const seeded = 'electron/tools/testing/seed-each-test.ts'
 
 /** Small files that run long. On a fresh checkout, vitest would run the largest files first and these last. */
 const slow = /(cluster-went-back|released-folders|packed)\.\w+\.test\.ts$/
@@ -33,16 +33,16 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-/** A project whose workers each have one real etcd node (electron/testing/worker-cluster.ts). */
+/** A project whose workers each have one real etcd node (electron/tools/testing/worker-cluster.ts). */
 const withEtcd = (name: string, groupOrder: number, include = [named(name)], exclude: string[] = []) => ({
   test: {
     name,
     include,
-    exclude: [...exclude, campaign, '**/node_modules/**'],
+    exclude: [...exclude, chaos, '**/node_modules/**'],
     // Each worker loads the application's modules once, and starts its node once.
     isolate: false,
-    globalSetup: 'electron/testing/clusters-folder.ts',
-    setupFiles: [seeded, 'electron/testing/etcd-file.ts'],
+    globalSetup: 'electron/tools/testing/clusters-folder.ts',
+    setupFiles: [seeded, 'electron/tools/testing/etcd-file.ts'],
     // These tests mostly wait for a lease, a deadline or a process.
     maxWorkers: 3,
     sequence: { groupOrder },
@@ -56,7 +56,7 @@ const withEtcd = (name: string, groupOrder: number, include = [named(name)], exc
 export default defineConfig({
   test: {
     sequence: { sequencer: SlowestFirst },
-    globalSetup: 'electron/testing/seed.ts',
+    globalSetup: 'electron/tools/testing/seed.ts',
     // Each run would otherwise compile the whole application again.
     experimental: { fsModuleCache: true },
     projects: [
@@ -81,11 +81,11 @@ export default defineConfig({
       withEtcd('etcd', 1, [named('etcd')], engine),
       // Several nodes, killed processes, sweeps and mail servers.
       withEtcd('long', 2),
-      // A campaign runs alone, because it gets too little done on a busy machine.
+      // A chaos test runs alone, because it gets too little done on a busy machine.
       {
         test: {
-          name: 'campaign',
-          include: [campaign],
+          name: 'chaos',
+          include: [chaos],
           setupFiles: seeded,
           maxWorkers: 1,
           sequence: { groupOrder: 3 },
@@ -105,12 +105,12 @@ export default defineConfig({
           hookTimeout: 180_000,
         },
       },
-      // These start the Windows package under Wine (electron/testing/wine).
+      // These start the Windows package under Wine (electron/tools/testing/wine).
       {
         test: {
           name: 'wine',
           include: [named('wine')],
-          globalSetup: 'electron/testing/wine/global-setup.ts',
+          globalSetup: 'electron/tools/testing/wine/global-setup.ts',
           setupFiles: seeded,
           expect,
           maxWorkers: 2,

@@ -1,5 +1,5 @@
 import { type Browser, test as base } from '@playwright/test'
-import { soaking } from '../electron/testing/seed'
+import { soaking } from '../electron/tools/testing/seed'
 import { startVirtualDisplay } from '../resources/start/display.mjs'
 import { launchLightBrowser, startBrowserTill } from './drivers/browser-host'
 import { eveningShiftMs } from './drivers/clock'

@@ -3,31 +3,31 @@
 import { spawn } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import { version } from '../package.json'
-import { versionsDir } from './data-folder/locations'
-import { commandIn, isPacked, preferOwnEtcd, programName, restartStatus } from './installation'
-import { ownDesktop, runDesktop } from './installation/desktop'
-import { handOver } from './installation/hand-over'
-import { newerInstalled } from './installation/versions'
-import { platform } from './platform'
+import { versionsDir } from './cluster/data-folder/locations'
+import { commandIn, isPacked, preferOwnEtcd, programName, restartStatus } from './platform/installation'
+import { ownDesktop, runDesktop } from './platform/installation/desktop'
+import { handOver } from './platform/installation/hand-over'
+import { newerInstalled } from './platform/installation/versions'
+import { platform } from './platform/os'
 
 const args = process.argv.slice(2)
 
 async function runHere(): Promise<number> {
   const isSubcommand = args[0] !== undefined && !args[0].startsWith('-')
-  if (isSubcommand) return (await import('./cli/in-process')).runInProcess(args)
+  if (isSubcommand) return (await import('./hosts/cli/in-process')).runInProcess(args)
   const desktop = ownDesktop()
   if (desktop !== undefined && (await wantsDesktop())) {
     const outcome = await runDesktop(desktop, args)
     if (typeof outcome === 'number') return outcome
-    const { sayBrowserOpens } = await import('./browser-host/say')
+    const { sayBrowserOpens } = await import('./hosts/browser/say')
     sayBrowserOpens(outcome)
   }
-  return (await import('./browser-host/run')).runHost(args)
+  return (await import('./hosts/browser/run')).runHost(args)
 }
 
 /** The browser host takes every start that needs no window, names a port, or has a mistake for it to explain. */
 async function wantsDesktop(): Promise<boolean> {
-  const { answerTo, parseFlags } = await import('./hosting/flags')
+  const { answerTo, parseFlags } = await import('./hosts/launch/flags')
   if (
     !platform.session.hasDisplay() ||
     answerTo(args) !== undefined ||

@@ -1,3 +1,3 @@
-import { runHost } from './browser-host/run'
+import { runHost } from './hosts/browser/run'
 
 process.exit(await runHost(process.argv.slice(2)))

@@ -32,7 +32,7 @@ jobs:
       # This also builds the application.
       - run: npm ci
       - run: node out/main/command.js self-test
-      - run: npx vitest run --project unit electron/platform
+      - run: npx vitest run --project unit electron/platform/os
         if: ${{ !cancelled() }}
 
   test:

@@ -4,7 +4,7 @@ import {
   hasMailServers,
   needsMailServers,
   startMailServer,
-} from '../../electron/testing/mail-server'
+} from '../../electron/tools/testing/mail-server'
 import { expectAccessible } from '../drivers/accessible'
 import { secondLine } from '../drivers/second-line'
 import { expect, test } from '../fixtures'

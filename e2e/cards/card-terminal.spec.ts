@@ -1,5 +1,5 @@
-import { keyspace } from '../../electron/keyspace/index'
-import { startFakeCardTerminal } from '../../electron/testing/fake-card-terminal/index'
+import { keyspace } from '../../electron/data/keyspace/index'
+import { startFakeCardTerminal } from '../../electron/tools/testing/fake-card-terminal/index'
 import { connectTo } from '../drivers/cluster'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'

@@ -1,5 +1,5 @@
-import type { Connection } from '../../electron/cluster/model'
-import { keyspace } from '../../electron/keyspace/index'
+import type { Connection } from '../../electron/cluster/etcd/model'
+import { keyspace } from '../../electron/data/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
 import { type Till, temporaryDataDir } from '../drivers/till'

@@ -1,5 +1,5 @@
-import { put } from '../../electron/cluster/txn/index'
-import { keyspace } from '../../electron/keyspace/index'
+import { put } from '../../electron/cluster/etcd/txn/index'
+import { keyspace } from '../../electron/data/keyspace/index'
 import { tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'

@@ -1,5 +1,5 @@
 import { catalogues } from '#shared/languages/all'
-import { auditKeyspace } from '../../electron/audit/audit-keyspace'
+import { auditKeyspace } from '../../electron/checks/audit/audit-keyspace'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'

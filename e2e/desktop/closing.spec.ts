@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { readRunning } from '../../electron/data-folder/index'
+import { readRunning } from '../../electron/cluster/data-folder/index'
 import { brokenLine } from '../drivers/broken-line'
 import { appOf, chooseInMenu, closeWindow, exitOf, systemDialogs } from '../drivers/electron-main'
 import { inMain, windowOf } from '../drivers/in-main'

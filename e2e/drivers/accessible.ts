@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
-import { soaking } from '../../electron/testing/seed'
+import { soaking } from '../../electron/tools/testing/seed'
 
 /** The rules whose outcome depends on colours. A theme changes nothing else. */
 const colourRules = ['color-contrast', 'link-in-text-block']

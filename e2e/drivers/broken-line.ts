@@ -1,4 +1,4 @@
-import { startFaultProxy } from '../../electron/testing/fault-proxy'
+import { startFaultProxy } from '../../electron/tools/testing/fault-proxy'
 import { connectTo } from './cluster'
 
 /** A connection to the cluster that the test can break, and a direct connection for reading keys. */

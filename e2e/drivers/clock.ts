@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill'
-import { type Clock, systemClock } from '../../electron/terminal/clock'
+import { type Clock, systemClock } from '../../electron/platform/clock'
 import type { TillOptions } from './till'
 
 /** The last time that it was half past eight in the evening in the demonstration house. */

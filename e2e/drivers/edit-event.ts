@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import type { Event, TicketType } from '#shared/events/event'
-import { put } from '../../electron/cluster/txn/index'
-import { keyspace } from '../../electron/keyspace/index'
+import { put } from '../../electron/cluster/etcd/txn/index'
+import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
 import type { Till } from './till'
 

@@ -2,9 +2,9 @@ import { once } from 'node:events'
 import { cp, readFile, rm } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { portsOf } from '../../electron/cluster/local/cluster-file'
-import type { ClusterFile } from '../../electron/cluster/local/cluster-shape'
-import { loopback } from '../../electron/cluster/local/ports'
+import { portsOf } from '../../electron/cluster/etcd/local/cluster-file'
+import type { ClusterFile } from '../../electron/cluster/etcd/local/cluster-shape'
+import { loopback } from '../../electron/cluster/etcd/local/ports'
 import { type DataDir, temporaryDataDir } from './till'
 
 /**

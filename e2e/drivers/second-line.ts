@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { createORPCClient } from '@orpc/client'
 import { RPCLink } from '@orpc/client/message-port'
 import type { Page } from '@playwright/test'
-import { readRunning } from '../../electron/data-folder/index'
-import { openWindow, type Window } from '../../electron/testing/window'
+import { readRunning } from '../../electron/cluster/data-folder/index'
+import { openWindow, type Window } from '../../electron/tools/testing/window'
 import type { Till } from './till'
 
 /**

@@ -1,4 +1,4 @@
-import { keyspace, prefixEnd } from '../../electron/keyspace/index'
+import { keyspace, prefixEnd } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
 import type { Till } from './till'
 

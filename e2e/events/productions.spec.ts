@@ -1,4 +1,4 @@
-import { enrolOlderTill } from '../../electron/testing/older-till'
+import { enrolOlderTill } from '../../electron/tools/testing/older-till'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'

@@ -4,9 +4,9 @@ import pino from 'pino'
 import { contract } from '#shared/contract/index'
 import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import type { Basket } from '#shared/selling/contract'
-import { startBrowserHost } from '../../electron/browser-host'
-import { pageFiles } from '../../electron/hosting/page-files'
-import { servePages } from '../../electron/router/serve'
+import { servePages } from '../../electron/application/router/serve'
+import { pageFiles } from '../../electron/application/web/serving/page-files'
+import { startBrowserHost } from '../../electron/hosts/browser'
 
 /** A fake terminal that serves the built page a house and its changes, without a cluster. */
 export interface RecordedTerminal extends AsyncDisposable {

@@ -3,9 +3,9 @@ import { loadavg } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Locator, Page } from '@playwright/test'
-import { defaultNamespace, keyspace } from '../../electron/keyspace'
+import { defaultNamespace, keyspace } from '../../electron/data/keyspace'
 import { Running } from '../../electron/terminal/running'
-import { startCluster, type TestCluster } from '../../electron/testing/cluster'
+import { startCluster, type TestCluster } from '../../electron/tools/testing/cluster'
 import { launchBrowser, startBrowserTill } from '../drivers/browser-host'
 import { temporaryDataDir } from '../drivers/till'
 import { SignInPage } from '../pages/sign-in-page'
@@ -57,7 +57,7 @@ async function populate({ endpoints }: TestCluster, orders: number, dataDir: str
     endpoints: endpoints.join(),
     'data-dir': dataDir,
   }
-  const cli = join(import.meta.dirname, '..', '..', 'electron', 'cli', 'main.ts')
+  const cli = join(import.meta.dirname, '../../electron/tools/cli.ts')
   const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
   await promisify(execFile)(process.execPath, ['--import', 'tsx', cli, 'populate', ...args])
 }

@@ -3,7 +3,7 @@ import {
   hasMailServers,
   needsMailServers,
   startMailServer,
-} from '../../electron/testing/mail-server'
+} from '../../electron/tools/testing/mail-server'
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
-import type { Connection } from '../../electron/cluster/model'
-import { auditPart } from '../../electron/keyspace/audit-chain'
-import { keyspace, prefixEnd } from '../../electron/keyspace/index'
+import type { Connection } from '../../electron/cluster/etcd/model'
+import { auditPart } from '../../electron/data/keyspace/audit-chain'
+import { keyspace, prefixEnd } from '../../electron/data/keyspace/index'
 import { eveningShiftMs } from '../drivers/clock'
 
 /** The cluster's data about one till at one moment. */

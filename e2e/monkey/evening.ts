@@ -1,9 +1,9 @@
 import { seededRandom } from '../../electron/services/demo/venue/random'
 import type { Fault } from './faults'
 import { drawWalk } from './habits'
-import { prepareVenue, type VenueOptions } from './venue'
 import { inWords, type Press } from './press'
 import { shorten } from './shorten'
+import { prepareVenue, type VenueOptions } from './venue'
 import type { Broken } from './walk'
 
 export interface EveningOptions extends VenueOptions {

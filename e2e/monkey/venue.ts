@@ -1,6 +1,6 @@
 import { cp } from 'node:fs/promises'
 import { type Browser, expect } from '@playwright/test'
-import type { Connection } from '../../electron/cluster/model'
+import type { Connection } from '../../electron/cluster/etcd/model'
 import { startBrowserTill } from '../drivers/browser-host'
 import { eveningShiftMs } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'

@@ -1,5 +1,5 @@
-import { put, remove } from '../../electron/cluster/txn/index'
-import { keyspace, noEvent } from '../../electron/keyspace/index'
+import { put, remove } from '../../electron/cluster/etcd/txn/index'
+import { keyspace, noEvent } from '../../electron/data/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'

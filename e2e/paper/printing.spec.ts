@@ -1,4 +1,4 @@
-import { type FakePrinter, startFakePrinter } from '../../electron/testing/fake-printer/index'
+import { type FakePrinter, startFakePrinter } from '../../electron/tools/testing/fake-printer/index'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, journey } from '../hosts'

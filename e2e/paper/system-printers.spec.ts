@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { type PrintedJob, startCups, withoutCups } from '../../electron/testing/cups'
-import { type PrintedPage, printedPages } from '../../electron/testing/printed-pdf'
+import { type PrintedJob, startCups, withoutCups } from '../../electron/tools/testing/cups'
+import { type PrintedPage, printedPages } from '../../electron/tools/testing/printed-pdf'
 import { scannedTicket, testTicketCode } from '../../shared/codes/ticket-code'
 import { desktopOf } from '../drivers/desktop'
 import { expect, test } from '../fixtures'

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { put } from '../../electron/cluster/txn/index'
-import { keyspace } from '../../electron/keyspace/index'
+import { put } from '../../electron/cluster/etcd/txn/index'
+import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'

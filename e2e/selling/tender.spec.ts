@@ -1,4 +1,4 @@
-import { keyspace } from '../../electron/keyspace/index'
+import { keyspace } from '../../electron/data/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { countKeys } from '../drivers/counted-keys'
 import { giveGiftCard } from '../drivers/gift-card'

@@ -1,4 +1,4 @@
-import { keyspace } from '../../electron/keyspace/index'
+import { keyspace } from '../../electron/data/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
 import { tillsNow } from '../drivers/clock'

@@ -1,4 +1,4 @@
-import { startFakePrinter } from '../../electron/testing/fake-printer/index'
+import { startFakePrinter } from '../../electron/tools/testing/fake-printer/index'
 import { savedFile } from '../drivers/saved-file'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'

@@ -1,4 +1,4 @@
-import { startFakePrinter } from '../../electron/testing/fake-printer/index'
+import { startFakePrinter } from '../../electron/tools/testing/fake-printer/index'
 import { expectAccessible } from '../drivers/accessible'
 import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { connectionText } from '#shared/languages/en/index'
 import type { NodeTest } from '#shared/tills/connection-test'
-import type { ClusterAccess } from '../cluster/access/model'
-import { isAdmitted, testConnection } from '../cluster/connection-test'
-import type { Log } from '../logging/log'
+import type { ClusterAccess } from '../cluster/etcd/access/model'
+import { isAdmitted, testConnection } from '../cluster/etcd/connection-test'
+import type { Log } from '../platform/logging/log'
 import type { StatusBoard } from './status'
 
 const againAfterMs = 1_000

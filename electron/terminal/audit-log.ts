@@ -11,11 +11,11 @@ import {
   type Op,
   type Txn,
   type TxnResult,
-} from '../cluster/model'
-import { absent, flattened, get, packed, put, unchanged } from '../cluster/txn'
-import { type AuditRecord, keyspace, type Sequences } from '../keyspace'
-import { auditPart, chainHash, chainStart, numbersOf } from '../keyspace/audit-chain'
-import { type Clock, instantOf } from './clock'
+} from '../cluster/etcd/model'
+import { absent, flattened, get, packed, put, unchanged } from '../cluster/etcd/txn'
+import { type AuditRecord, keyspace, type Sequences } from '../data/keyspace'
+import { auditPart, chainHash, chainStart, numbersOf } from '../data/keyspace/audit-chain'
+import { type Clock, instantOf } from '../platform/clock'
 import { askToCompare } from './compared-journals'
 import { isUnanswered } from './refusing'
 

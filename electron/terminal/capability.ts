@@ -1,4 +1,4 @@
-import type { BackgroundJob } from './background-job'
+import type { BackgroundJob } from '../cluster/background-job'
 import type { Patience } from './patience'
 import type { Running } from './running'
 import type { TerminalParts } from './uses'

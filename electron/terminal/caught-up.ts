@@ -1,5 +1,5 @@
-import { keyspace, prefixEnd } from '../keyspace'
-import type { ReplicaState } from '../replica'
+import { keyspace, prefixEnd } from '../data/keyspace'
+import type { ReplicaState } from '../data/replica'
 import type { Uses } from './uses'
 
 /** Waits until the replica has all that the cluster has now. @throws ClusterFailure */

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { watchHealth } from '../cluster/health'
-import { put, remove } from '../cluster/txn'
-import { keyspace } from '../keyspace'
-import { startTerminal } from '../testing/terminal'
-import { workerCluster } from '../testing/worker-cluster'
-import { systemClock } from './clock'
+import { watchHealth } from '../cluster/etcd/health'
+import { put, remove } from '../cluster/etcd/txn'
+import { keyspace } from '../data/keyspace'
+import { systemClock } from '../platform/clock'
+import { startTerminal } from '../tools/testing/terminal'
+import { workerCluster } from '../tools/testing/worker-cluster'
 import { createStatusBoard } from './status'
 
 it('shows a terminal that is an hour off the clock for as long as it is there', async () => {

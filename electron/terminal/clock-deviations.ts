@@ -1,5 +1,5 @@
 import type { TerminalStatus } from '#shared/base/system-contract'
-import type { ReplicaState } from '../replica'
+import type { ReplicaState } from '../data/replica'
 
 /** A heartbeat cannot reliably show a smaller clock difference. */
 const toleratedMs = 5_000

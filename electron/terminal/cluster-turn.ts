@@ -1,10 +1,10 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type KeptLease, keepLease } from '../cluster/lease'
-import { ClusterFailure, type Connection, type KeyValue } from '../cluster/model'
-import { get, put, unchanged, valueAt } from '../cluster/txn'
-import { untilAnswered } from '../cluster/until-answered'
-import { keyspace, type RunningTask } from '../keyspace'
-import type { Log } from '../logging/log'
+import { type KeptLease, keepLease } from '../cluster/etcd/lease'
+import { ClusterFailure, type Connection, type KeyValue } from '../cluster/etcd/model'
+import { get, put, unchanged, valueAt } from '../cluster/etcd/txn'
+import { untilAnswered } from '../cluster/etcd/until-answered'
+import { keyspace, type RunningTask } from '../data/keyspace'
+import type { Log } from '../platform/logging/log'
 
 /** A till that is silent for this long loses its turn. */
 const leaseTtlSeconds = 15

@@ -1,6 +1,6 @@
-import type { Connection, Txn } from '../cluster/model'
-import { put, unchanged } from '../cluster/txn'
-import { keyspace, prefixEnd } from '../keyspace'
+import type { Connection, Txn } from '../cluster/etcd/model'
+import { put, unchanged } from '../cluster/etcd/txn'
+import { keyspace, prefixEnd } from '../data/keyspace'
 
 /** How many tills one transaction can compare beside its other keys. */
 const tillsAtOnce = 100

@@ -1,5 +1,5 @@
-import type { HealthWatch } from '../cluster/health'
-import type { NodeAgent } from '../keeper'
+import type { HealthWatch } from '../cluster/etcd/health'
+import type { NodeAgent } from '../cluster/node-agent'
 import type { Home } from './home'
 import type { StatusBoard } from './status'
 

@@ -1,4 +1,4 @@
-import type { Clock } from './clock'
+import type { Clock } from '../platform/clock'
 import type { Beat } from './presence'
 
 /** How long a confirmation counts in the admin's statistics. */

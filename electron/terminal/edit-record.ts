@@ -3,8 +3,8 @@ import type { Thing } from '#shared/base/refusals'
 import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { englishOf } from '#shared/languages/coded'
-import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
-import { put, remove, unchanged } from '../cluster/txn'
+import type { Compare, Connection, KeyValue, Op } from '../cluster/etcd/model'
+import { put, remove, unchanged } from '../cluster/etcd/txn'
 import type { Actor, AuditLog } from './audit-log'
 
 export interface EditOptions {

@@ -1,17 +1,17 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isAwaited } from '#shared/backups/awaited'
 import { coded, MessageError } from '#shared/languages/coded'
-import { type Connection, type KeyValue, needsMending } from '../cluster/model'
-import { absent, put, unchanged } from '../cluster/txn'
-import { untilAnswered } from '../cluster/until-answered'
+import { type Connection, type KeyValue, needsMending } from '../cluster/etcd/model'
+import { absent, put, unchanged } from '../cluster/etcd/txn'
+import { untilAnswered } from '../cluster/etcd/until-answered'
 import {
   keyspace,
   prefixEnd,
   releaseFormatVersion,
   type StoredPresence,
   type StoredTerminal,
-} from '../keyspace'
-import { type Clock, instantOf } from './clock'
+} from '../data/keyspace'
+import { type Clock, instantOf } from '../platform/clock'
 import { readFormatVersion } from './format-version'
 import type { Kept } from './kept'
 import { isUnanswered } from './refusing'

@@ -1,6 +1,12 @@
-import { ClusterFailure, type Connection, type Op, type Txn } from '../cluster/model'
-import { formatVersions, keyspace, releaseFormatVersion, type StoredPresence, versionOf } from '../keyspace'
-import { type Replica, type ReplicaState, venueFormatVersion } from '../replica'
+import { ClusterFailure, type Connection, type Op, type Txn } from '../cluster/etcd/model'
+import {
+  formatVersions,
+  keyspace,
+  releaseFormatVersion,
+  type StoredPresence,
+  versionOf,
+} from '../data/keyspace'
+import { type Replica, type ReplicaState, venueFormatVersion } from '../data/replica'
 
 /** The house's level as the cluster has it now. */
 export async function readFormatVersion(connection: Connection): Promise<number> {

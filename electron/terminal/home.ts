@@ -1,6 +1,6 @@
 import type { RunBy } from '#shared/cluster/run-by'
-import type { RestartableCluster } from '../cluster/local'
-import type { NodeAgent } from '../keeper'
+import type { RestartableCluster } from '../cluster/etcd/local'
+import type { NodeAgent } from '../cluster/node-agent'
 
 /** Where the house's data lives. It changes while a till sells, when the computers become the cluster: read it each time. */
 export interface Home {

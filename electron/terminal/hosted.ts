@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import type { ReplicaState } from '../replica'
+import type { ReplicaState } from '../data/replica'
 
 /** The till in whose process a terminal runs: its host if it is unattended, or else the terminal itself. */
 export const hostOf = ({ terminals }: Pick<ReplicaState, 'terminals'>, terminalId: string): string =>

@@ -1,5 +1,5 @@
-import { type AuditRecord, keyspace, prefixEnd } from '../keyspace'
-import { auditPart } from '../keyspace/audit-chain'
+import { type AuditRecord, keyspace, prefixEnd } from '../data/keyspace'
+import { auditPart } from '../data/keyspace/audit-chain'
 import type { Uses } from './uses'
 
 /** This till's last audit records, the oldest first. They tell a till that starts what it did just before it stopped. */

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { DiskPhase } from '#shared/base/stopped-phases'
-import type { Log } from '../logging/log'
-import { open, rm } from '../platform/file-system'
-import { systemClock } from './clock'
-import { type BackgroundJob, backgroundJob } from './background-job'
+import { type BackgroundJob, backgroundJob } from '../cluster/background-job'
+import { systemClock } from '../platform/clock'
+import type { Log } from '../platform/logging/log'
+import { open, rm } from '../platform/os/file-system'
 
 /** As much as a large sale writes. Random, because a file system may store zeros in no space at all. */
 const trial = randomBytes(16_384)

@@ -1,7 +1,7 @@
 import { coded } from '#shared/languages/coded'
-import { isFull, needsMending } from '../cluster/model'
-import { untilAnswered } from '../cluster/until-answered'
-import type { Log } from '../logging/log'
+import { isFull, needsMending } from '../cluster/etcd/model'
+import { untilAnswered } from '../cluster/etcd/until-answered'
+import type { Log } from '../platform/logging/log'
 import type { StatusBoard } from './status'
 
 /** Settles like `promise`, but rejects if `signal` aborts first. */

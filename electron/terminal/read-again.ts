@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { type Touched, toldState } from '../replica'
+import { type Touched, toldState } from '../data/replica'
 import type { Uses } from './uses'
 
 /** After each read, a feed rests this many times as long as the read took, so that it never slows the counter. */

@@ -1,5 +1,5 @@
 import { newId } from '#shared/base/ids'
-import { untilAnswered } from '../cluster/until-answered'
+import { untilAnswered } from '../cluster/etcd/until-answered'
 import type { Entry } from './audit-log'
 import type { KeptEach } from './kept'
 import type { Uses } from './uses'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ClusterFailure } from '../cluster/model'
+import { ClusterFailure } from '../cluster/etcd/model'
 import { refusalOf, unknownAfter } from './refusing'
 
 it.each([

@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import { ClusterFailure, isFull } from '../cluster/model'
-import { keyspace } from '../keyspace'
+import { ClusterFailure, isFull } from '../cluster/etcd/model'
+import { keyspace } from '../data/keyspace'
 
 /** Turns a failed cluster call into a refusal that a page understands. */
 export function refusalOf(failure: ClusterFailure): Refusal {

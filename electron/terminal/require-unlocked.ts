@@ -1,7 +1,7 @@
 import type { Lock } from '#shared/backups/recovery'
 import { joined } from '#shared/base/folded'
 import { Refusal } from '#shared/contract/refusals'
-import { locksIn, type ReplicaState } from '../replica'
+import { locksIn, type ReplicaState } from '../data/replica'
 
 /** @param typed an order's id, or a code in any spelling. A gift card may be locked although the cluster lacks it. */
 export const isLocked = (state: ReplicaState, kind: Lock['kind'], typed: string): boolean =>

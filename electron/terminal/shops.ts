@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
 import { dueFromShops } from '#shared/orders/shop-money'
-import { type ReplicaState, settingOf } from '../replica'
+import { type ReplicaState, settingOf } from '../data/replica'
 
 /** What a shop without a key still owes is left to the house. */
 export const hasKey = (state: ReplicaState, shop: string | undefined): boolean =>

@@ -1,5 +1,5 @@
+import type { BackgroundJob } from '../cluster/background-job'
 import type { Capability, Terminal, TerminalKind } from './capability'
-import type { BackgroundJob } from './background-job'
 
 type AnyCapability = Capability<unknown, unknown, unknown, TerminalKind>
 export type Floors = readonly (readonly AnyCapability[])[]

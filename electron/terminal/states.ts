@@ -1,4 +1,4 @@
-import type { Told } from '../replica'
+import type { Told } from '../data/replica'
 
 /** Yields the whole state now and after each change, until `signal` aborts. */
 export async function* statesOf<T>(

@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { HealthWatch } from '../cluster/health'
-import { ClusterFailure } from '../cluster/model'
-import type { Replica } from '../replica'
-import { systemClock } from './clock'
+import type { HealthWatch } from '../cluster/etcd/health'
+import { ClusterFailure } from '../cluster/etcd/model'
+import type { Replica } from '../data/replica'
+import { systemClock } from '../platform/clock'
 import { createStatusBoard } from './status'
 
 it('tells every screen what is found with a node', () => {

@@ -1,4 +1,4 @@
-import { keyspace, type StoredTerminal } from '../keyspace'
+import { keyspace, type StoredTerminal } from '../data/keyspace'
 import type { Actor } from './audit-log'
 import { type Change, type EditOptions, editRecord, found } from './edit-record'
 

@@ -1,8 +1,8 @@
-import type { Connection } from '../cluster/model'
-import type { Log } from '../logging/log'
-import type { Replica } from '../replica'
+import type { Connection } from '../cluster/etcd/model'
+import type { Replica } from '../data/replica'
+import type { Clock } from '../platform/clock'
+import type { Log } from '../platform/logging/log'
 import type { AuditLog } from './audit-log'
-import type { Clock } from './clock'
 
 /** What an enrolled terminal hands to its services. */
 export interface TerminalParts {

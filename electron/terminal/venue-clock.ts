@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import type { ReplicaState } from '../replica'
+import type { ReplicaState } from '../data/replica'
 
 /**
  * The house's time, in milliseconds since the epoch: the median of the clocks in the running terminals' heartbeats (of

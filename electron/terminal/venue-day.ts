@@ -1,6 +1,6 @@
 import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/business-day'
-import { type ReplicaState, venueOf } from '../replica'
-import type { Clock } from './clock'
+import { type ReplicaState, venueOf } from '../data/replica'
+import type { Clock } from '../platform/clock'
 import { venueClockMs } from './venue-clock'
 
 const dayMs = 86_400_000

@@ -12,7 +12,7 @@ export function tellDesktop(): void {
   useTheme.subscribe(tell)
   // Two users may have a window each.
   window.addEventListener('focus', tell)
-  // The files in electron/desktop call these.
+  // The files in electron/hosts/desktop call these.
   const beforeClosing = (isDecided: boolean) => (isDecided || unsavedScreen() === undefined) && leaveBasket()
   Object.assign(window, { beforeClosing, showNote, openHelp: () => toggleOverlay('help') })
 }

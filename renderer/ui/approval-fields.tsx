@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react'
-import type { Approver } from '#shared/users/approvals-contract'
 import { nobody } from '#shared/users/approvals'
+import type { Approver } from '#shared/users/approvals-contract'
 import { TextField } from './field'
 import { Select } from './select'
 import { approvalText } from './text'

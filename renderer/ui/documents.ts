@@ -18,7 +18,7 @@ const keptMs = 10 * 60_000
 
 /**
  * Opens a document in its own tab, for reading, printing and saving. If no tab opens, the document is downloaded under
- * its name; the desktop application opens that download in the system's viewer (electron/desktop/documents.ts).
+ * its name; the desktop application opens that download in the system's viewer (electron/hosts/desktop/documents.ts).
  */
 export function showDocument({ fileName, base64 }: MadeDocument): void {
   const bytes = Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))

@@ -27,68 +27,80 @@ async function violationsOf(imports) {
 
 describe('the import rules', () => {
   const allowed = [
-    ['electron/services/selling/hold.ts', 'electron/cluster/txn/index.ts'],
+    ['electron/services/selling/hold.ts', 'electron/cluster/etcd/txn/index.ts'],
     ['electron/services/selling/hold.ts', 'electron/terminal/refusing.ts'],
     ['electron/services/selling/hold.ts', 'electron/services/users/index.ts'],
     ['electron/services/selling/hold.ts', 'shared/base/money.ts'],
-    ['electron/replica/index.ts', 'electron/keyspace/index.ts'],
-    ['electron/router/selling.ts', 'electron/services/selling/hold.ts'],
-    ['electron/host.ts', 'electron/browser-host/index.ts'],
-    ['electron/main.ts', 'electron/logging/index.ts'],
-    ['electron/testing/cluster.ts', 'electron/cluster/local/index.ts'],
-    ['electron/keyspace/index.test.ts', 'electron/testing/cluster.ts'],
+    ['electron/data/replica/index.ts', 'electron/data/keyspace/index.ts'],
+    ['electron/application/router/selling.ts', 'electron/services/selling/hold.ts'],
+    ['electron/host.ts', 'electron/hosts/browser/index.ts'],
+    ['electron/main.ts', 'electron/platform/logging/index.ts'],
+    ['electron/tools/testing/cluster.ts', 'electron/cluster/etcd/local/index.ts'],
+    ['electron/data/keyspace/index.test.ts', 'electron/tools/testing/cluster.ts'],
     ['renderer/features/selling/pay.tsx', 'renderer/stores/baskets.ts'],
     ['renderer/features/selling/pay.tsx', 'renderer/features/selling/rules.ts'],
     ['renderer/stores/baskets.ts', 'renderer/transport/index.ts'],
   ]
 
   const forbidden = [
-    ['shared/base/money.ts', 'electron/keyspace/index.ts', 'shared imports nothing above it'],
+    ['shared/base/money.ts', 'electron/data/keyspace/index.ts', 'shared imports nothing above it'],
     [
-      'electron/cluster/txn/index.ts',
-      'electron/keyspace/index.ts',
-      'electron/cluster imports only what it may',
+      'electron/cluster/etcd/txn/index.ts',
+      'electron/data/keyspace/index.ts',
+      'electron/cluster/etcd imports only what it may',
     ],
     [
-      'electron/replica/index.ts',
+      'electron/data/replica/index.ts',
       'electron/terminal/refusing.ts',
-      'electron/replica imports only what it may',
+      'electron/data/replica imports only what it may',
     ],
     [
-      'electron/router/selling.ts',
-      'electron/cluster/txn/index.ts',
-      'electron/router imports only what it may',
+      'electron/application/router/selling.ts',
+      'electron/cluster/etcd/txn/index.ts',
+      'electron/application/router imports only what it may',
     ],
-    ['electron/preload.ts', 'electron/app/index.ts', 'electron/preload.ts imports only what it may'],
-    ['electron/app/index.ts', 'renderer/ui/button.tsx', 'electron/app imports only what it may'],
+    [
+      'electron/preload.ts',
+      'electron/application/startup/index.ts',
+      'electron/preload.ts imports only what it may',
+    ],
+    [
+      'electron/application/startup/index.ts',
+      'renderer/ui/button.tsx',
+      'electron/application/startup imports only what it may',
+    ],
     [
       'electron/services/selling/hold.ts',
       'electron/services/users/service.ts',
-      'electron/services/selling imports only from lower floors',
+      'electron/services/selling imports only lower capabilities',
     ],
     [
       'electron/services/selling/hold.ts',
       'electron/services/paper/index.ts',
-      'electron/services/selling imports only from lower floors',
+      'electron/services/selling imports only lower capabilities',
     ],
     [
       'electron/services/novelty/scan.ts',
       'shared/base/money.ts',
-      'every part of electron/services has its floor',
+      'every part of electron/services has its position',
     ],
     [
       'renderer/features/selling/pay.tsx',
       'renderer/features/orders/find.tsx',
-      'renderer/features/selling imports only from lower floors',
+      'renderer/features/selling imports only lower capabilities',
     ],
     ['renderer/stores/baskets.ts', 'renderer/ui/button.tsx', 'renderer/stores imports only what it may'],
-    ['electron/cluster/watch/index.ts', 'electron/logging/log.ts', 'logging is handed in'],
+    ['electron/cluster/etcd/watch/index.ts', 'electron/platform/logging/log.ts', 'logging is handed in'],
     [
-      'electron/app/index.ts',
-      'electron/testing/cluster.ts',
-      'only tests and the laboratory import the testing tools',
+      'electron/application/startup/index.ts',
+      'electron/tools/testing/cluster.ts',
+      'only tests and tools import the testing tools',
     ],
-    ['electron/app/index.ts', 'electron/app/app.test.ts', 'nothing imports a test'],
+    [
+      'electron/application/startup/index.ts',
+      'electron/application/startup/app.test.ts',
+      'nothing imports a test',
+    ],
     ['electron/novelty/index.ts', 'shared/base/money.ts', 'every part has its row in the table'],
   ]
 
@@ -106,7 +118,7 @@ describe('the import rules', () => {
   })
 
   it('let everybody name the type of what is handed in for logging', async () => {
-    const [from, to] = ['electron/cluster/watch/index.ts', 'electron/logging/log.ts']
+    const [from, to] = ['electron/cluster/etcd/watch/index.ts', 'electron/platform/logging/log.ts']
     const statement = `${importOf(from, to, 'type { Two }')}\nexport type Three = Two`
     expect(await rulesBrokenBy(from, statement, to)).toEqual([])
   })
@@ -118,7 +130,7 @@ describe('the import rules', () => {
   })
 
   it('see an import that leads nowhere, and one that leads back', async () => {
-    expect(await rulesBrokenBy('electron/app/index.ts', "import '../router'")).toEqual([
+    expect(await rulesBrokenBy('electron/application/startup/index.ts', "import '../router'")).toEqual([
       'every import leads somewhere',
     ])
     const { violations } = await cruiseFiles({
@@ -129,10 +141,10 @@ describe('the import rules', () => {
   })
 
   it.each([
-    ['electron', 'electron/app/index.ts', 'electron/desktop/windows.ts'],
-    ['etcd3', 'electron/keyspace/index.ts', 'electron/cluster/connection/index.ts'],
+    ['electron', 'electron/application/startup/index.ts', 'electron/hosts/desktop/windows.ts'],
+    ['etcd3', 'electron/data/keyspace/index.ts', 'electron/cluster/etcd/connection/index.ts'],
     ['react', 'shared/base/money.ts', 'renderer/ui/button.tsx'],
-    ['ws', 'electron/app/index.ts', 'electron/browser-host/index.ts'],
+    ['ws', 'electron/application/startup/index.ts', 'electron/hosts/browser/index.ts'],
   ])('keep the package %s out of %s and let it into %s', async (name, stranger, home) => {
     const broken = await Promise.all(
       [stranger, home].map(async from => {

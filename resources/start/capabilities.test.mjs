@@ -12,7 +12,7 @@ it('finds a capability under one name in the four parts of the tree', () => {
 
 it('adds up the seconds of each capability, also from Windows’ paths', () => {
   const files = [
-    { path: 'electron/cluster/txn.test.ts', seconds: 3 },
+    { path: 'electron/cluster/etcd/txn.test.ts', seconds: 3 },
     { path: 'e2e/mail/mail.spec.ts', seconds: 4.4 },
     { path: 'C:\\box\\electron\\services\\mail\\once.test.ts', seconds: 4.4 },
   ]

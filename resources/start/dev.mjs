@@ -8,7 +8,7 @@ await runScript(async () => {
   process.exitCode = await handOver(process.execPath, [
     '--import',
     'tsx',
-    'electron/lab/dev.ts',
+    'electron/tools/dev.ts',
     ...process.argv.slice(2),
   ])
 })

@@ -89,7 +89,7 @@ async function ensureBrowser() {
 
 /** Obtains etcd once and names it, so that the test workers need not each do so. */
 async function obtainEtcd() {
-  const script = inProject('electron/testing/obtain-etcd.ts')
+  const script = inProject('electron/tools/testing/obtain-etcd.ts')
   const { status, stdout, output } = await capture(process.execPath, ['--import', 'tsx', script])
   if (status !== 0) throw new Error(output.trim())
   process.env.ETCD_BIN = stdout.trim()

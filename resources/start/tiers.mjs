@@ -28,7 +28,7 @@ const longStages = [
   alone(vitestStep('the other tests with one node', ['etcd'])),
   alone(vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])),
   // A violation may never show again, so a campaign gets no second try.
-  alone(vitestStep('sales under faults', ['campaign'])),
+  alone(vitestStep('sales under faults', ['chaos'])),
   alone(vitestStep('builds and packages', ['built'], [`--retry=${retries}`])),
   alone(vitestStep('the Windows package under Wine', ['wine'], [`--retry=${retries}`])),
 ]
@@ -54,7 +54,7 @@ export const tiers = {
       ...longStages,
       alone(vitestStep('rare repairs, sweeps and benches', ['soak'])),
       alone(
-        script("the model's deep search", 'electron/lab/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
+        script("the model's deep search", 'electron/tools/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
       ),
       alone(specs('all specs in both hosts', projects)),
       alone(script('old faults that the restless cashier must find', 'e2e/monkey/main.ts', '--fault=all')),

@@ -7,9 +7,9 @@ import { refusing } from '../contract/refusals'
 import { charges } from '../selling/charges'
 import { connectionProblem } from '../tills/connection-test'
 import { role } from '../users/roles'
-import { venueLanguages } from './venue-languages'
 import { message } from './message'
 import { operatingSystem } from './paths'
+import { venueLanguages } from './venue-languages'
 
 /** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
 const welcome = z.looseObject({

@@ -1,7 +1,7 @@
 import { eventIterator, oc } from '@orpc/contract'
 import { z } from 'zod'
-import type { RequiredRole } from '../users/roles'
 import type { StepName } from '../users/approvals'
+import type { RequiredRole } from '../users/roles'
 import { refusing } from './refusals'
 
 /** The metadata of every procedure: the role it needs, and whether it changes anything. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { changedList, type ListEntry } from './venue-lists'
 import { placeOf } from './place'
+import { changedList, type ListEntry } from './venue-lists'
 
 const venue = { name: 'The Mill', address: '1 Quay', city: 'Cork', timeZone: 'Europe/Dublin' }
 const church = { name: 'St Anne’s', where: { street: 'Church St', postalCode: 'T23', city: 'Cobh' } }

@@ -5,9 +5,9 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { type Entry, entriesShape, kinds } from './entries'
 import { type Fate, fateTraits } from './fates'
-import { venueTerms } from './venue-terms'
 import { staying } from './staying'
 import { shopContract, shopRecord } from './ticketcd'
+import { venueTerms } from './venue-terms'
 
 /** So many entries go in one call. */
 export const partAtMost = 1_000

@@ -11,7 +11,7 @@ import type { ReportValue } from './value'
 
 /**
  * The reports of the house: the columns of each. The page, the command line and the exports
- * all use these definitions; electron/warehouse/reports has the queries.
+ * all use these definitions; electron/data/warehouse/reports has the queries.
  */
 export const reports = {
   ...salesReports,

@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { stepNames, stepsAlone } from './approvals'
 import { pin } from './pin'
 import { presentPassword } from './session-contract'
-import { stepNames, stepsAlone } from './approvals'
 
 /** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
 export const approval = z.string().min(1).max(80)

@@ -1,8 +1,8 @@
 import { afterAll, assert, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { allUnder } from '../../cluster/all-under'
-import { keyspace } from '../../keyspace'
-import { makeKey, programAt, serveApi } from '../../testing/api-venue'
+import { allUnder } from '../../cluster/etcd/all-under'
+import { keyspace } from '../../data/keyspace'
+import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
 import {
   chosen,
   type Foyer,
@@ -11,11 +11,11 @@ import {
   refusalOf,
   startFoyer,
   visitWhen,
-} from '../../testing/foyer'
-import { smallVenue } from '../../testing/venue'
-import { proofOf, withBusyMailServer } from '../../testing/mailed-codes'
-import { enrolOlderTill } from '../../testing/older-till'
-import { seats } from '../../testing/terminal'
+} from '../../tools/testing/foyer'
+import { proofOf, withBusyMailServer } from '../../tools/testing/mailed-codes'
+import { enrolOlderTill } from '../../tools/testing/older-till'
+import { seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 import { codeWriter } from './letter'
 
 const { eventId } = smallVenue

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { codeMinutes, codePurpose } from '#shared/accounts/code'
 import { catalogues } from '#shared/languages/all'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { mailKind, type Writer } from '../mail'
 

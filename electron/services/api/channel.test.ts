@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { slotState } from '#shared/selling/occupancy'
-import type { Replica } from '../../replica'
-import { areaOf } from '../../replica/inventories'
-import { setSlot } from '../../replica/packed-claims'
-import { emptyState, nothingTouched } from '../../replica/state'
+import type { Replica } from '../../data/replica'
+import { areaOf } from '../../data/replica/inventories'
+import { setSlot } from '../../data/replica/packed-claims'
+import { emptyState, nothingTouched } from '../../data/replica/state'
 import { seededRandom } from '../demo/venue/random'
 import { openChannel } from './channel'
 

@@ -1,6 +1,6 @@
 import type { Availability, News } from '#shared/api/http/programme'
 import { canBeTaken } from '#shared/selling/occupancy'
-import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../replica'
+import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../data/replica'
 
 /** How many changes a client may have missed and still get only those. */
 const remembered = 1_000

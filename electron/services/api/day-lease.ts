@@ -1,4 +1,4 @@
-import { rememberedForMs } from '../../keyspace'
+import { rememberedForMs } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 
 /** Keys that are written within this time share a lease, so that a day's keys do not all go at once. */

@@ -1,6 +1,6 @@
 import type { ServerState } from '#shared/api/server-contract'
 import { eventPath } from '#shared/audience/links'
-import { publicLink, type ReplicaState } from '../../replica'
+import { publicLink, type ReplicaState } from '../../data/replica'
 
 /** The link that staff pass on to guests. Undefined if this till knows no address of the audience's window. */
 export function eventLink(

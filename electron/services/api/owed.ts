@@ -2,7 +2,7 @@ import type { ApiKey } from '#shared/api/api-keys'
 import type { Unfinished } from '#shared/api/keys-contract'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { sum } from '#shared/orders/worth'
-import type { Connection } from '../../cluster/model'
+import type { Connection } from '../../cluster/etcd/model'
 import { allOrders } from '../orders'
 
 /** The refunds that a key's shop has yet to pay. No index leads to them, so all orders are searched. */

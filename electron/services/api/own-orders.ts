@@ -2,7 +2,7 @@ import { type ApiKey, keyNameOf } from '#shared/api/api-keys'
 import { isAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import { locksIn } from '../../replica'
+import { locksIn } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
 

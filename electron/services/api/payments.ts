@@ -1,5 +1,5 @@
 import type { Asked } from '#shared/api/http/index'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { storedCode } from '../codes'
 

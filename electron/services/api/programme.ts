@@ -18,9 +18,9 @@ import {
   type ReplicaState,
   venueCharges,
   venueOf,
-} from '../../replica'
-import { venueClockMs } from '../../terminal/venue-clock'
+} from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
+import { venueClockMs } from '../../terminal/venue-clock'
 import type { Announced } from './feeds/structured-data'
 import { readPosition } from './order-lists'
 

@@ -1,5 +1,5 @@
 import type { ApiKey } from '#shared/api/api-keys'
-import type { Clock } from '../../terminal/clock'
+import type { Clock } from '../../platform/clock'
 
 const minuteMs = 60_000
 

@@ -1,7 +1,7 @@
 import { keyNameOf } from '#shared/api/api-keys'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
-import { readEach } from '../../cluster/read-keys'
+import { readEach } from '../../cluster/etcd/read-keys'
 import type { Uses } from '../../terminal/uses'
 import { orderIn } from '../orders'
 

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import type { ApiKey } from '#shared/api/api-keys'
 import { Refusal } from '#shared/contract/refusals'
-import { put, remove } from '../../cluster/txn'
-import { keyspace, passwordMark, rememberedForMs } from '../../keyspace'
+import { put, remove } from '../../cluster/etcd/txn'
+import { keyspace, passwordMark, rememberedForMs } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 

@@ -7,7 +7,7 @@ import type { Order, Payment, PaymentMethod, Refund } from '#shared/orders/order
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { paymentBehind, shopThatPays } from '#shared/orders/shop-money'
-import { withEventsNow } from '../../replica'
+import { withEventsNow } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { collectCode, ensureCollectSecret } from '../orders'
 

@@ -5,7 +5,7 @@ import { keepNewest } from '#shared/base/keep-newest'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order, Place } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import type { ReplicaState } from '../../replica'
+import type { ReplicaState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 
 const isCancelled = ({ inventories }: ReplicaState, eventId: string) =>

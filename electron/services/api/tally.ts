@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
+import { instantOf } from '../../platform/clock'
 import type { AuditLog } from '../../terminal/audit-log'
-import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 
 /** A record for every read would outgrow the sales' own records within days, and would need a quorum. */

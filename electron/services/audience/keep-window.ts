@@ -1,4 +1,4 @@
-import { untilAnswered } from '../../cluster/until-answered'
+import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { hostOf } from '../../terminal/hosted'
 import { ensureCollectSecret } from '../orders'
 import { createSignInPauses } from '../users'

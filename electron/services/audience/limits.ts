@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { pricesForGuests } from '#shared/events/outsider-prices'
 import type { Wanted } from '#shared/selling/contract'
-import { audienceRulesOf, capacityOf } from '../../replica'
+import { audienceRulesOf, capacityOf } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { requireListed } from './programme'

@@ -5,12 +5,12 @@ import type { AudienceRules } from '#shared/audience/audience'
 import { newId } from '#shared/base/ids'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import { unpackPlan } from '#shared/halls/packed'
-import { keyspace } from '../../keyspace'
-import { chosen, type Foyer, firstOf, type Guest, refusalOf, startFoyer } from '../../testing/foyer'
-import { publishPlanAt } from '../../testing/halls'
-import { smallVenue } from '../../testing/venue'
-import { asProposed } from '../../testing/moving'
-import { cash, newSale, seats, standing } from '../../testing/terminal'
+import { keyspace } from '../../data/keyspace'
+import { chosen, type Foyer, firstOf, type Guest, refusalOf, startFoyer } from '../../tools/testing/foyer'
+import { publishPlanAt } from '../../tools/testing/halls'
+import { asProposed } from '../../tools/testing/moving'
+import { cash, newSale, seats, standing } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 const { eventId } = smallVenue
 const minuteMs = 60_000

@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
-import { remove } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import { remove } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 

@@ -9,7 +9,7 @@ import {
   priceFromMinor,
   type Replica,
   venueCharges,
-} from '../../replica'
+} from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { shownChange, shownInventory, shownRow } from './shown'

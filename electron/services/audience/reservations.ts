@@ -1,6 +1,6 @@
 import { windowSeller } from '#shared/audience/seller'
 import type { Order } from '#shared/orders/order'
-import { untilAnswered } from '../../cluster/until-answered'
+import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { orderIn, orderKey, readOrder } from '../orders'
 import type { Unattended } from '../selling'

@@ -1,7 +1,7 @@
 import { windowSeller } from '#shared/audience/seller'
 import { languageFor } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
-import { settingOf } from '../../replica'
+import { settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import type { Approved } from '../selling'
 

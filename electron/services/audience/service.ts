@@ -1,7 +1,7 @@
 import type { AudienceWelcome, Visit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
-import { audienceRulesOf, settingOf, venueCharges, venueOf } from '../../replica'
+import { audienceRulesOf, settingOf, venueCharges, venueOf } from '../../data/replica'
 import { createAccounts, signOut } from './accounts'
 import { openBaskets } from './baskets'
 import { createBoxOffice, type Shop } from './box-office'

@@ -3,7 +3,7 @@ import type { GuestProfile, Visit as VisitView } from '#shared/audience/contract
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { Wanted } from '#shared/selling/contract'
-import { toldState } from '../../replica'
+import { toldState } from '../../data/replica'
 
 /** Where a page of the audience runs. Its host decides that. `address` is that of the guest's device. */
 export type Origin = { at: 'foyer' } | { at: 'network'; address: string }

@@ -4,11 +4,11 @@
  */
 
 import { join } from 'node:path'
-import { requireRoom } from '../../cluster/backup/room'
-import { saveSnapshot } from '../../cluster/backup/snapshot-file'
-import { connect } from '../../cluster/connection'
-import type { Connection } from '../../cluster/model'
-import { log, workFor } from '../../own-process/within'
+import { requireRoom } from '../../cluster/etcd/backup/room'
+import { saveSnapshot } from '../../cluster/etcd/backup/snapshot-file'
+import { connect } from '../../cluster/etcd/connection'
+import type { Connection } from '../../cluster/etcd/model'
+import { log, workFor } from '../../platform/processes/within'
 import { listBackups, openFolder } from './folder'
 import { requireMounted } from './mount-point'
 import { problemOf } from './problem'

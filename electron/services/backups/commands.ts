@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { type MemberToBe, restoreArguments } from '../../cluster/backup/restore-members'
+import { type MemberToBe, restoreArguments } from '../../cluster/etcd/backup/restore-members'
 
 /** A placeholder: the node's real data folder is not known here. */
 const dataDir = '/var/lib/etcd-restored'

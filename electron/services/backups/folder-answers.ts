@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { coded } from '#shared/languages/coded'
-import { BackupFailure } from '../../cluster/backup/failure'
+import { BackupFailure } from '../../cluster/etcd/backup/failure'
 
 /** A disk may have to wake up first. */
 const wakesWithinMs = 10_000

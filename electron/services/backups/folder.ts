@@ -5,10 +5,10 @@ import type { Backup } from '#shared/backups/contract'
 import type { BackupFile } from '#shared/backups/restoring'
 import { encryptedSuffix } from '#shared/backups/stick'
 import { instant } from '#shared/events/event'
-import { fileFailure } from '../../cluster/backup/failure'
-import { draftSuffix } from '../../cluster/backup/snapshot-file'
-import { writeWhole } from '../../files/write-whole'
-import { mkdir, readFile, rm } from '../../platform/file-system'
+import { fileFailure } from '../../cluster/etcd/backup/failure'
+import { draftSuffix } from '../../cluster/etcd/backup/snapshot-file'
+import { writeWhole } from '../../platform/files/write-whole'
+import { mkdir, readFile, rm } from '../../platform/os/file-system'
 
 /**
  * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db`: when, in UTC, by which till, and of which house. Several tills may

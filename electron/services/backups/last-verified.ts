@@ -1,7 +1,7 @@
 import type { Backup } from '#shared/backups/contract'
-import type { Connection, Op } from '../../cluster/model'
-import { absent, put, unchanged } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import type { Connection, Op } from '../../cluster/etcd/model'
+import { absent, put, unchanged } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 
 const setting = keyspace.config.backup
 const key = setting.key()

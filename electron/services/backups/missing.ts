@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { MissingSales } from '#shared/backups/lost-sale'
-import { keyspace } from '../../keyspace'
-import { missingSalesIn, type Replica, type Told, toldState } from '../../replica'
+import { keyspace } from '../../data/keyspace'
+import { missingSalesIn, type Replica, type Told, toldState } from '../../data/replica'
 
 /** Shows cashiers the lost sales, and the tills whose sales may also be missing. */
 export function tellMissing(replica: Replica): Told<MissingSales> & { close(): void } {

@@ -6,7 +6,7 @@
 import { realpath, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { coded } from '#shared/languages/coded'
-import { BackupFailure } from '../../cluster/backup/failure'
+import { BackupFailure } from '../../cluster/etcd/backup/failure'
 
 async function isMountPoint(path: string): Promise<boolean> {
   const { dev } = await stat(path)

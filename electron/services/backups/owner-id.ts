@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import type { BackupFile } from '#shared/backups/restoring'
-import type { Connection, Op } from '../../cluster/model'
-import { absent, put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { type Replica, settingOf } from '../../replica'
+import type { Connection, Op } from '../../cluster/etcd/model'
+import { absent, put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { type Replica, settingOf } from '../../data/replica'
 
 const setting = keyspace.config.backupOwner
 

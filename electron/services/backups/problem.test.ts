@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ClusterFailure } from '../../cluster/model'
+import { ClusterFailure } from '../../cluster/etcd/model'
 import { problemOf } from './problem'
 
 it('tells an admin that only root may copy a cluster with users, and that the nodes fell silent', () => {

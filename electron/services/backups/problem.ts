@@ -1,8 +1,8 @@
 import type { BackupProblem } from '#shared/backups/backups'
 import type { Message } from '#shared/base/message'
 import { MessageError, messageIn } from '#shared/languages/coded'
-import { BackupFailure } from '../../cluster/backup/failure'
-import { ClusterFailure } from '../../cluster/model'
+import { BackupFailure } from '../../cluster/etcd/backup/failure'
+import { ClusterFailure } from '../../cluster/etcd/model'
 
 /** What an admin sees when a backup or restore fails. */
 export function problemOf(error: unknown): { reason: BackupProblem; detail: Message } {

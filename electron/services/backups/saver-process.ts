@@ -1,9 +1,9 @@
 import type { BackupProblem } from '#shared/backups/backups'
 import type { Message } from '#shared/base/message'
-import { BackupFailure } from '../../cluster/backup/failure'
-import type { Connection } from '../../cluster/model'
-import type { Log } from '../../logging/log'
-import { askProcess } from '../../own-process/ask-process'
+import { BackupFailure } from '../../cluster/etcd/backup/failure'
+import type { Connection } from '../../cluster/etcd/model'
+import type { Log } from '../../platform/logging/log'
+import { askProcess } from '../../platform/processes/ask-process'
 import type { Taker } from './folder'
 
 export interface BackupToSave {

@@ -1,6 +1,6 @@
 import { coded } from '#shared/languages/coded'
-import { BackupFailure } from '../../cluster/backup/failure'
-import { ClusterFailure } from '../../cluster/model'
+import { BackupFailure } from '../../cluster/etcd/backup/failure'
+import { ClusterFailure } from '../../cluster/etcd/model'
 
 /** Lets the work report whether it is waiting for the folder or for the cluster. */
 interface Waiting {

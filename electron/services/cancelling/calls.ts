@@ -1,9 +1,9 @@
 import type { Input } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
-import { allUnder } from '../../cluster/all-under'
-import { keyspace } from '../../keyspace'
+import { allUnder } from '../../cluster/etcd/all-under'
+import { keyspace } from '../../data/keyspace'
+import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
-import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
 import { type Parts, readEvent } from './parts'
 

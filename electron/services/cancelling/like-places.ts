@@ -3,7 +3,7 @@ import { unmetPrice } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
-import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../replica'
+import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../data/replica'
 import { choose } from '../selling'
 
 /** The ticket type that sells such a ticket at another performance. */

@@ -1,5 +1,5 @@
 import type { Event } from '#shared/events/event'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Customers } from '../customers'

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
-import { hallTicket, openHall } from '../../testing/hall'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { cash, newSale, type TestTerminal } from '../../testing/terminal'
+import { hallTicket, openHall } from '../../tools/testing/hall'
+import { cash, newSale, type TestTerminal } from '../../tools/testing/terminal'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { newsLetter } from '../notifications/letter'
 import { readEvent } from './parts'
 

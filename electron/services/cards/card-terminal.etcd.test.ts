@@ -3,14 +3,18 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { CardDesk } from '#shared/cards/contract'
-import { put } from '../../cluster/txn'
-import { keyspace, prefixEnd } from '../../keyspace'
-import { startApp } from '../../testing/app'
-import { closeWith, openShift } from '../../testing/drawer-venue'
-import { deviceId, type FakeCardTerminal, startFakeCardTerminal } from '../../testing/fake-card-terminal'
-import { admin, type PrintingTill, seatMinor, startPrintingTill } from '../../testing/printing-till'
-import { newSale, seats } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace, prefixEnd } from '../../data/keyspace'
+import { startApp } from '../../tools/testing/app'
+import { closeWith, openShift } from '../../tools/testing/drawer-venue'
+import {
+  deviceId,
+  type FakeCardTerminal,
+  startFakeCardTerminal,
+} from '../../tools/testing/fake-card-terminal'
+import { admin, type PrintingTill, seatMinor, startPrintingTill } from '../../tools/testing/printing-till'
+import { newSale, seats } from '../../tools/testing/terminal'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 let till: PrintingTill
 let device: FakeCardTerminal

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { drawersWhen, startDrawerVenue } from '../../testing/drawer-venue'
-import { startFakeCardTerminal } from '../../testing/fake-card-terminal'
-import { smallVenue } from '../../testing/venue'
-import { newSale, seats } from '../../testing/terminal'
+import { drawersWhen, startDrawerVenue } from '../../tools/testing/drawer-venue'
+import { startFakeCardTerminal } from '../../tools/testing/fake-card-terminal'
+import { newSale, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 it('books an end of day that is made the next morning to the evening whose payments it hands in', async () => {
   await using device = await startFakeCardTerminal()

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import type { CardOutcome } from '#shared/cards/card-terminal'
 import { Refusal } from '#shared/contract/refusals'
-import { linesOf, openJournalFile } from '../../files/journal-file'
-import { writeWhole } from '../../files/write-whole'
-import type { Log } from '../../logging/log'
+import { linesOf, openJournalFile } from '../../platform/files/journal-file'
+import { writeWhole } from '../../platform/files/write-whole'
+import type { Log } from '../../platform/logging/log'
 import type { Mark, Task } from './driver'
 
 /** What the till knows of one task of its card terminal. */

@@ -1,7 +1,7 @@
 import { type RefundByHand, refundByHandOf } from '#shared/cards/refund-by-hand'
 import { isAction, orderActionNames } from '#shared/contract/actions'
 import { isRefusal } from '#shared/contract/refusals'
-import type { AuditRecord } from '../../keyspace'
+import type { AuditRecord } from '../../data/keyspace'
 import { lastRecords } from '../../terminal/last-records'
 import type { Uses } from '../../terminal/uses'
 import { orderIdIn, readOrder } from '../orders'

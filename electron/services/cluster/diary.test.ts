@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { keptInMemory } from '../../testing/kept'
-import { quietLog as log } from '../../testing/log'
+import { keptInMemory } from '../../tools/testing/kept'
+import { quietLog as log } from '../../tools/testing/log'
 import { Diary, type DiaryRecord } from './diary'
 
 const minute = 60_000

@@ -1,6 +1,6 @@
 import type { ClusterEvent } from '#shared/cluster/contract'
-import type { Log } from '../../logging/log'
-import { type Clock, instantOf } from '../../terminal/clock'
+import { type Clock, instantOf } from '../../platform/clock'
+import type { Log } from '../../platform/logging/log'
 import type { Kept } from '../../terminal/kept'
 
 /** The diary as it is stored for the next start. */

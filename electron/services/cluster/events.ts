@@ -1,5 +1,5 @@
 import type { ClusterNode, Finding } from '#shared/cluster/contract'
-import type { Quorum } from '../../cluster/health'
+import type { Quorum } from '../../cluster/etcd/health'
 import type { Happened } from './diary'
 
 /** How the cluster was at one look. */

@@ -1,5 +1,5 @@
-import type { Node } from '../../cluster/health'
-import { mayFail } from '../../cluster/health/may-fail'
+import type { Node } from '../../cluster/etcd/health'
+import { mayFail } from '../../cluster/etcd/health/may-fail'
 import { answers, leads, untilAnswers } from './seen-nodes'
 import type { WorkOptions } from './work'
 

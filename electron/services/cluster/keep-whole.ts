@@ -1,4 +1,4 @@
-import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import type { Uses } from '../../terminal/uses'
 
 /**

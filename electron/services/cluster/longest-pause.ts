@@ -1,4 +1,4 @@
-import type { Connection } from '../../cluster/model'
+import type { Connection } from '../../cluster/etcd/model'
 
 /** The pause between two writes, so that measuring adds no load. */
 const everyMs = 50

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
-import { compareVersions } from '../../cluster/local/obtain/versions'
-import { admitMember, dismissMember, removeLearners } from '../../cluster/members'
+import { compareVersions } from '../../cluster/etcd/local/obtain/versions'
+import { admitMember, dismissMember, removeLearners } from '../../cluster/etcd/members'
 import { expectOthers, nodeNamed } from './seen-nodes'
 import { startCommand } from './start-command'
 import type { TaskOf, Work, WorkOptions } from './work'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { englishOf } from '#shared/languages/coded'
-import { ClusterFailure } from '../../cluster/model'
+import { ClusterFailure } from '../../cluster/etcd/model'
 import { problemSentence } from './problem-sentence'
 
 it.each([

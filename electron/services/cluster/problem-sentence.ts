@@ -1,6 +1,6 @@
 import type { Message } from '#shared/base/message'
 import { coded, messageIn } from '#shared/languages/coded'
-import { ClusterFailure } from '../../cluster/model'
+import { ClusterFailure } from '../../cluster/etcd/model'
 
 /** What an admin sees when a task fails. etcd's own message is in the log. */
 export function problemSentence(error: unknown): Message {

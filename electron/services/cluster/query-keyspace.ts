@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import type { keyspaceQuery } from '#shared/cluster/keyspace-contract'
-import type { Connection, KeyValue } from '../../cluster/model'
-import { printable } from '../../keyspace'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import { printable } from '../../data/keyspace'
 
 export type KeyspaceAnswer = {
   revision: number

@@ -1,6 +1,6 @@
-import type { HealthWatch, Node } from '../../cluster/health'
-import type { Connection } from '../../cluster/model'
-import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
+import type { HealthWatch, Node } from '../../cluster/etcd/health'
+import type { Connection } from '../../cluster/etcd/model'
 import type { Uses } from '../../terminal/uses'
 import { quotaAt } from './larger-quota'
 

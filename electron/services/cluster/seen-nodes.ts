@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { quorumOf } from '#shared/cluster/quorum'
 import { Refusal } from '#shared/contract/refusals'
 import { coded, MessageError } from '#shared/languages/coded'
-import type { HealthWatch, Node } from '../../cluster/health'
-import { indexingMs } from '../../cluster/local/database-size'
+import type { HealthWatch, Node } from '../../cluster/etcd/health'
+import { indexingMs } from '../../cluster/etcd/local/database-size'
 
 const answersWithinMs = 30_000
 

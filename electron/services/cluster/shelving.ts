@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util'
-import { put, remove, unchanged } from '../../cluster/txn'
-import { formatVersions, keyspace, prefixEnd } from '../../keyspace'
-import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../replica'
-import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
-import { slowestClockMs } from '../../terminal/venue-clock'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
+import { put, remove, unchanged } from '../../cluster/etcd/txn'
+import { formatVersions, keyspace, prefixEnd } from '../../data/keyspace'
+import { type EventInventory, type ReplicaState, type Shelf, settingOf, shelvedBy } from '../../data/replica'
 import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
+import { slowestClockMs } from '../../terminal/venue-clock'
 
 const dayMs = 86_400_000
 /** An event is shelved so long after its end. The search for a seat looks back half as far. */

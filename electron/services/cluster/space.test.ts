@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { systemClock as clock } from '../../terminal/clock'
-import { keptInMemory } from '../../testing/kept'
-import { quietLog as log } from '../../testing/log'
+import { systemClock as clock } from '../../platform/clock'
+import { keptInMemory } from '../../tools/testing/kept'
+import { quietLog as log } from '../../tools/testing/log'
 import { watchSpace } from './space'
 
 it('keeps to the smallest quota while its node is silent', () => {

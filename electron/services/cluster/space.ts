@@ -1,8 +1,8 @@
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
-import { hasOutgrown } from '../../cluster/local/database-size'
-import { freeBytes } from '../../files/free-bytes'
-import type { Log } from '../../logging/log'
-import type { Clock } from '../../terminal/clock'
+import { hasOutgrown } from '../../cluster/etcd/local/database-size'
+import type { Clock } from '../../platform/clock'
+import { freeBytes } from '../../platform/files/free-bytes'
+import type { Log } from '../../platform/logging/log'
 import type { Kept } from '../../terminal/kept'
 import { type Filling, growthOf, withFilling } from './growth'
 

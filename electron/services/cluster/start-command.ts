@@ -1,5 +1,5 @@
-import { freeNodeName } from '../../cluster/free-node-name'
-import type { Member } from '../../cluster/model'
+import { freeNodeName } from '../../cluster/etcd/free-node-name'
+import type { Member } from '../../cluster/etcd/model'
 
 /** The usual paths of a node's certificates. The admin adjusts them in the command. */
 const certificates = [

@@ -1,9 +1,9 @@
 import type { BackupTask } from '#shared/backups/contract'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterTask, TaskState, TaskStep } from '#shared/cluster/contract'
-import type { HealthWatch } from '../../cluster/health'
-import type { LocalCluster } from '../../cluster/local'
-import type { Connection } from '../../cluster/model'
+import type { HealthWatch } from '../../cluster/etcd/health'
+import type { LocalCluster } from '../../cluster/etcd/local'
+import type { Connection } from '../../cluster/etcd/model'
 import type { Home } from '../../terminal/home'
 
 export interface WorkOptions {

@@ -3,7 +3,7 @@ import type { Article } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 
 /** The house's list of articles. An order keeps what it was sold at, so a change alters no sale. */

@@ -1,4 +1,4 @@
-import type { keyspace } from '../../keyspace'
+import type { keyspace } from '../../data/keyspace'
 
 export type StoredGift = ReturnType<typeof keyspace.gift.read>
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { scannedTicket } from '#shared/codes/ticket-code'
-import { jobIs, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
+import { jobIs, sellSeats, startPrintingTill, until } from '../../tools/testing/printing-till'
 
 it('knows the right reading of a scan, though the wrong one looks as good', async () => {
   await using till = await startPrintingTill()

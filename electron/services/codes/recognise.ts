@@ -1,7 +1,7 @@
 import { nameId } from '#shared/base/ids'
 import type { KnownCode } from '#shared/codes/contract'
-import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace } from '../../data/keyspace'
 import { ordersWithOldCode } from '../orders'
 import { storedCode } from './stored-code'
 

@@ -1,6 +1,6 @@
 import { joined } from '#shared/base/folded'
-import type { Connection } from '../../cluster/model'
-import type { Aggregate } from '../../keyspace'
+import type { Connection } from '../../cluster/etcd/model'
+import type { Aggregate } from '../../data/keyspace'
 
 export type CodeKind = Pick<Aggregate<never, readonly [string]>, 'key' | 'prefix' | 'parts'>
 

@@ -1,5 +1,5 @@
-import { type NodeAgent, requireNodeAgent } from '../../keeper'
-import { type Clock, instantOf } from '../../terminal/clock'
+import { type NodeAgent, requireNodeAgent } from '../../cluster/node-agent'
+import { type Clock, instantOf } from '../../platform/clock'
 import { restoredStep } from '../backups'
 
 /**

@@ -1,8 +1,8 @@
 import type { RunBy } from '#shared/cluster/run-by'
-import type { Topology, VenueComputer } from '#shared/computers/topology'
 import { computerName } from '#shared/computers/name'
-import { formatVersions } from '../../keyspace'
-import type { ReplicaState } from '../../replica'
+import type { Topology, VenueComputer } from '#shared/computers/topology'
+import { formatVersions } from '../../data/keyspace'
+import type { ReplicaState } from '../../data/replica'
 
 export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
 

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { Connection, Op } from '../../cluster/model'
-import { remove } from '../../cluster/txn'
-import { keyspace, type User } from '../../keyspace'
+import type { Connection, Op } from '../../cluster/etcd/model'
+import { remove } from '../../cluster/etcd/txn'
+import { keyspace, type User } from '../../data/keyspace'
 import type { Parts } from './options'
 import { buyerOf, personOf, recordOf } from './records'
 

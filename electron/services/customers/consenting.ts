@@ -1,6 +1,6 @@
 import type { Purpose } from '#shared/customers/profile'
 import type { Recipient } from '#shared/customers/records-contract'
-import { keyspace, type User } from '../../keyspace'
+import { keyspace, type User } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { answerAmong, withEmail } from './merged-details'
 import type { Parts } from './options'

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { buyingAt, newCustomerAt } from '../../testing/buying'
-import { smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import type { TestTerminal } from '../../testing/terminal'
+import { buyingAt, newCustomerAt } from '../../tools/testing/buying'
+import type { TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import type { Customers } from './service'
 
 const venue = venueForEachTest()

@@ -1,6 +1,6 @@
 import type { Erasure, PersonExport } from '#shared/customers/records-contract'
 import type { Order } from '#shared/orders/order'
-import type { Connection, KeyValue } from '../../cluster/model'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import type { OrderRecord } from '../orders'
 import { ordersOf, withDatesNow } from './history'
 import { lostSales } from './lost-names'

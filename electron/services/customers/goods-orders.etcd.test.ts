@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { booksOf, step } from '../../testing/restored-trade'
-import { startRestoringVenue } from '../../testing/restoring-venue'
-import { cash } from '../../testing/terminal'
+import { booksOf, step } from '../../tools/testing/restored-trade'
+import { startRestoringVenue } from '../../tools/testing/restoring-venue'
+import { cash } from '../../tools/testing/terminal'
 
 it('finds an order without tickets under its buyer, also after a void, and erases its note with her', async () => {
   await using venue = await startRestoringVenue()

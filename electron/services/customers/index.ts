@@ -1,5 +1,5 @@
+import { backgroundJob } from '../../cluster/background-job'
 import { capability, type Terminal } from '../../terminal/capability'
-import { backgroundJob } from '../../terminal/background-job'
 import type { Routes } from '../../terminal/routes'
 import type { Orders } from '../orders'
 import { createPasswordKeeper } from '../users'

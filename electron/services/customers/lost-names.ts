@@ -1,7 +1,7 @@
-import { allUnder } from '../../cluster/all-under'
-import type { Connection } from '../../cluster/model'
-import { put, unchanged } from '../../cluster/txn'
-import { keyspace, type StoredLostSale } from '../../keyspace'
+import { allUnder } from '../../cluster/etcd/all-under'
+import type { Connection } from '../../cluster/etcd/model'
+import { put, unchanged } from '../../cluster/etcd/txn'
+import { keyspace, type StoredLostSale } from '../../data/keyspace'
 import { type Moment, nameless } from './nameless'
 
 /** The records of lost sales, which are few. Each has a copy of its order. */

@@ -1,4 +1,4 @@
-import type { User } from '../../keyspace'
+import type { User } from '../../data/keyspace'
 
 type Consent = NonNullable<User['consents']>[string]
 

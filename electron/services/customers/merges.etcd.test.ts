@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { addressFields } from '#shared/customers/address'
-import { newCustomerAt } from '../../testing/buying'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import type { TestTerminal } from '../../testing/terminal'
+import { newCustomerAt } from '../../tools/testing/buying'
+import type { TestTerminal } from '../../tools/testing/terminal'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { buyerNamed, changed, recordsOf } from './records'
 import { finishMerges } from './unfinished-merges'
 

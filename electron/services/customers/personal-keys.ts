@@ -1,7 +1,7 @@
-import { allUnder } from '../../cluster/all-under'
-import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
-import { remove } from '../../cluster/txn'
-import { allKinds, keyspace, outboxKey, prefixEnd } from '../../keyspace'
+import { allUnder } from '../../cluster/etcd/all-under'
+import type { Compare, Connection, KeyValue, Op } from '../../cluster/etcd/model'
+import { remove } from '../../cluster/etcd/txn'
+import { allKinds, keyspace, outboxKey, prefixEnd } from '../../data/keyspace'
 
 /** The kinds of keys that belong to a customer, beside their record and their orders. */
 export const personalKinds = allKinds.filter(({ traits }) => traits.person === 'in-key')

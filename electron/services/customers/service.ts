@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
 import type { BuyerName } from '#shared/orders/find-orders'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import { type Accounts, createAccounts } from './accounts'
 import { consenting } from './consenting'
 import { type Directory, openDirectory } from './directory'

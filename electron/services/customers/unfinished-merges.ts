@@ -1,5 +1,5 @@
 import { noName } from '#shared/customers/profile'
-import type { Connection } from '../../cluster/model'
+import type { Connection } from '../../cluster/etcd/model'
 import type { Uses } from '../../terminal/uses'
 import { withDetailsOf, withoutDetailsOf } from './merged-details'
 import { asRead, changed, type PersonRecord, recordOf, recordsAbove } from './records'

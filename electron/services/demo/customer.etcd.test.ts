@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { nextCustomer } from './customer'
 
 const venue = venueForEachTest({ floor: 11 })

@@ -1,7 +1,7 @@
 import { type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isPaidByOne } from '#shared/events/price-terms'
 import type { Wanted } from '#shared/selling/contract'
-import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf } from '../../replica'
+import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf } from '../../data/replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
 /** She leaves a tenth of each house, and at least this many places, to the person at the counter. */

@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { coinOf, inCoins } from '#shared/selling/cash'
-import { venueCharges } from '../../replica'
+import { venueCharges } from '../../data/replica'
 import type { Customer } from './customer'
 import { cashier, type Desk } from './desk'
 

@@ -1,10 +1,10 @@
 import { newId } from '#shared/base/ids'
 import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
-import { drawerKey } from '../../keyspace'
+import { drawerKey } from '../../data/keyspace'
 import { caughtUp } from '../../terminal/caught-up'
 import { hostOf } from '../../terminal/hosted'
-import { venueToday } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
+import { venueToday } from '../../terminal/venue-day'
 import { cashier, type Desk } from './desk'
 
 /** Far from the trays that the counter suggests to a person. */

@@ -1,5 +1,5 @@
 import type { Verdict } from '#shared/door/contract'
-import type { KeyValue } from '../../cluster/model'
+import type { KeyValue } from '../../cluster/etcd/model'
 import type { Comers } from './comers'
 import { judge, type Knowledge, type ScanRequest } from './judge'
 import type { Scan } from './own-scans'

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { backgroundJob } from '../../terminal/background-job'
+import { backgroundJob } from '../../cluster/background-job'
 import type { OfflineServiceRoutes, OwnFiles } from '../../terminal/offline-service'
 import { decide, type Link } from './decide'
 import { DoorList } from './list'

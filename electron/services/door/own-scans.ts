@@ -1,8 +1,8 @@
 import { type Passage, passagesThatCount, withPassages } from '#shared/door/entry'
 import type { Paper } from '#shared/door/listed-order'
-import { cutTornLine, type JournalFile, linesOf, openJournalFile } from '../../files/journal-file'
-import { writeWhole } from '../../files/write-whole'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
+import { cutTornLine, type JournalFile, linesOf, openJournalFile } from '../../platform/files/journal-file'
+import { writeWhole } from '../../platform/files/write-whole'
 import type { Uses } from '../../terminal/uses'
 import type { DoorList } from './list'
 

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { z } from 'zod'
 import { type DoorChoice, doorChoice } from '#shared/door/contract'
-import { readJsonFile, writeJsonFile } from '../../files/json-file'
+import { readJsonFile, writeJsonFile } from '../../platform/files/json-file'
 import type { Uses } from '../../terminal/uses'
 import { clockSlackMs, type DoorList } from './list'
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { buyingAt, holdSeats, sellSeats } from '../../testing/buying'
-import { bringToTonight } from '../../testing/door'
-import { doorVenueForEachTest, type Sold } from '../../testing/door-venue'
-import { smallVenue } from '../../testing/venue'
-import { cash, type TestTerminal } from '../../testing/terminal'
-import { readNow } from '../../warehouse/read-now'
+import { readNow } from '../../data/warehouse/read-now'
+import { buyingAt, holdSeats, sellSeats } from '../../tools/testing/buying'
+import { bringToTonight } from '../../tools/testing/door'
+import { doorVenueForEachTest, type Sold } from '../../tools/testing/door-venue'
+import { cash, type TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 import { tallyOf } from './views'
 
 let till: TestTerminal

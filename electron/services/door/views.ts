@@ -15,7 +15,7 @@ import { goneTickets, type ListedOrder, type ListedTicket, standIn } from '#shar
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import { type Knowledge, strayId } from './judge'
 import type { DoorList, ListedEntry } from './list'
 import type { Performance } from './list/venue'

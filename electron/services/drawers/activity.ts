@@ -2,7 +2,7 @@ import type { Activity, Interim } from '#shared/drawers/contract'
 import { amountOf } from '#shared/drawers/figures'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
-import type { Connection } from '../../cluster/model'
+import type { Connection } from '../../cluster/etcd/model'
 import { readOrders } from '../orders'
 import type { readRecords } from './records'
 

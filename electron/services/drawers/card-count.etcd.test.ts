@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
-import { holdSeats } from '../../testing/goods-venue'
-import { cash } from '../../testing/terminal'
+import {
+  closeWith,
+  drawersWhen,
+  openShift,
+  sellFor,
+  startDrawerVenue,
+} from '../../tools/testing/drawer-venue'
+import { holdSeats } from '../../tools/testing/goods-venue'
+import { cash } from '../../tools/testing/terminal'
 
 const step = () => ({ operationId: newId() })
 const rebooking = ({ orderId, payments }: Order, method: 'cash' | 'card') => ({

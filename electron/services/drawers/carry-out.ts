@@ -3,8 +3,8 @@ import type { z } from 'zod'
 import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
-import type { Compare, KeyValue, Op } from '../../cluster/model'
-import { put, unchanged } from '../../cluster/txn'
+import type { Compare, KeyValue, Op } from '../../cluster/etcd/model'
+import { put, unchanged } from '../../cluster/etcd/txn'
 import {
   type Aggregate,
   drawerKey,
@@ -13,13 +13,13 @@ import {
   noSeries,
   prefixEnd,
   seriesKey,
-} from '../../keyspace'
-import { venueCurrency } from '../../replica'
+} from '../../data/keyspace'
+import { venueCurrency } from '../../data/replica'
+import { instantOf } from '../../platform/clock'
 import { papersDue } from '../../terminal/absent-tills'
 import { type Actor, emptySequences } from '../../terminal/audit-log'
-import { instantOf } from '../../terminal/clock'
-import { venueToday } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
+import { venueToday } from '../../terminal/venue-day'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
 

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Movement } from '#shared/drawers/movement'
 import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import type { Sequences, Series } from '../../keyspace'
+import type { Sequences, Series } from '../../data/keyspace'
 
 /** Who does a step, where and when. */
 export interface Occasion {

@@ -6,11 +6,17 @@ import { newId } from '#shared/base/ids'
 import { reportOf } from '#shared/drawers/report'
 import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { Order } from '#shared/orders/order'
-import { closingHash } from '../../keyspace'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
-import { startFaultProxy } from '../../testing/fault-proxy'
-import { forgetfulFromNow } from '../../testing/forgetting'
-import { enrolOlderTill } from '../../testing/older-till'
+import { closingHash } from '../../data/keyspace'
+import {
+  closeWith,
+  drawersWhen,
+  openShift,
+  sellFor,
+  startDrawerVenue,
+} from '../../tools/testing/drawer-venue'
+import { startFaultProxy } from '../../tools/testing/fault-proxy'
+import { forgetfulFromNow } from '../../tools/testing/forgetting'
+import { enrolOlderTill } from '../../tools/testing/older-till'
 import { readRecords } from './records'
 
 const step = () => ({ operationId: newId() })

@@ -2,11 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { forgetfulFromNow } from '../../testing/forgetting'
-import { closeShift, openShift } from '../../testing/shifts'
-import { startTerminal } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { forgetfulFromNow } from '../../tools/testing/forgetting'
+import { closeShift, openShift } from '../../tools/testing/shifts'
+import { startTerminal } from '../../tools/testing/terminal'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 it('gives no number again that it gave before a restart, and seals the last Z report that is left', async () => {
   const cluster = await workerCluster()

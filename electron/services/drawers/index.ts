@@ -1,4 +1,4 @@
-import { keptIn } from '../../data-folder'
+import { keptIn } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Settings } from '../settings'
 import type { Pins } from '../users'

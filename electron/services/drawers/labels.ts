@@ -1,5 +1,5 @@
 import type { Closing, ShiftReport } from '#shared/drawers/report'
-import type { ReplicaState } from '../../replica'
+import type { ReplicaState } from '../../data/replica'
 
 /** What the events of a report and their price types are called now. */
 export function labelsOf({ inventories }: ReplicaState, { sections }: ShiftReport): Closing['labels'] {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { drawersWhen, sellFor } from '../../testing/drawer-venue'
-import { startGoodsVenue, stepOn } from '../../testing/goods-venue'
+import { drawersWhen, sellFor } from '../../tools/testing/drawer-venue'
+import { startGoodsVenue, stepOn } from '../../tools/testing/goods-venue'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const milk = { kind: 'petty-cash', currency: 'EUR', reason: 'Milk' } as const

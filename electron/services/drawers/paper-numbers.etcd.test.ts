@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { put } from '../../cluster/txn'
-import { keptIn } from '../../data-folder'
-import { keyspace } from '../../keyspace'
-import { openShift } from '../../testing/shifts'
-import { startTerminal } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+import { keptIn } from '../../cluster/data-folder'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { openShift } from '../../tools/testing/shifts'
+import { startTerminal } from '../../tools/testing/terminal'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 it('closes a shift with its provisional count once the numbers on paper are entered', async () => {
   const cluster = await workerCluster()

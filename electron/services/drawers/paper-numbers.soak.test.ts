@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { reportLines } from '../../cli/audit/report'
-import { makeKey, programAt, serveApi } from '../../testing/api-venue'
-import { closeWith, drawersWhen, openShift, sellFor, settlementAt } from '../../testing/drawer-venue'
-import { shopOrder, step } from '../../testing/restored-trade'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { reportLines } from '../../hosts/cli/audit/report'
+import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
+import { closeWith, drawersWhen, openShift, sellFor, settlementAt } from '../../tools/testing/drawer-venue'
+import { shopOrder, step } from '../../tools/testing/restored-trade'
 import {
   missingAt,
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../testing/restoring-venue'
+} from '../../tools/testing/restoring-venue'
 
 const needed = { code: 'PAPER_NUMBERS_NEEDED' }
 const auditOf = async ({ keys }: RestoringVenue) => reportLines(await auditKeyspace(keys)).join('\n')

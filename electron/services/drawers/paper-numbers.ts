@@ -9,8 +9,8 @@ import {
   wrongNumbers,
 } from '#shared/drawers/paper-numbers'
 import { coded } from '#shared/languages/coded'
-import { unchanged } from '../../cluster/txn'
-import { keyspace, noSeries, seriesKey } from '../../keyspace'
+import { unchanged } from '../../cluster/etcd/txn'
+import { keyspace, noSeries, seriesKey } from '../../data/keyspace'
 import { absentTills, ownPaperDue, papersDue } from '../../terminal/absent-tills'
 import type { Entry } from '../../terminal/audit-log'
 import { editTries } from '../../terminal/edit-record'

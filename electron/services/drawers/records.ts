@@ -2,9 +2,9 @@ import { detailOf, isAction } from '#shared/contract/actions'
 import { movedInto } from '#shared/drawers/movement'
 import type { Posted, ShiftRecords } from '#shared/drawers/report'
 import type { Shift, Stint } from '#shared/drawers/shift'
-import type { Connection, KeyValue } from '../../cluster/model'
-import { type Aggregate, type AuditRecord, keyspace, prefixEnd } from '../../keyspace'
-import { auditPart } from '../../keyspace/audit-chain'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import { type Aggregate, type AuditRecord, keyspace, prefixEnd } from '../../data/keyspace'
+import { auditPart } from '../../data/keyspace/audit-chain'
 import { orderIdIn } from '../orders'
 
 /** How many keys one request reads. */

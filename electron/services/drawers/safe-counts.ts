@@ -1,6 +1,6 @@
 import type { Closing } from '#shared/drawers/report'
 import { safe } from '#shared/drawers/shift'
-import { drawerKey, keyspace } from '../../keyspace'
+import { drawerKey, keyspace } from '../../data/keyspace'
 import { dayAt } from '../../terminal/venue-day'
 import type { DrawerOptions } from './options'
 import { readRange } from './records'

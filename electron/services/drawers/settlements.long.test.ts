@@ -2,17 +2,23 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { usualRules } from '#shared/drawers/shift'
 import { statementIn, statementQuestion } from '#shared/drawers/statement'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { checkFigures } from '../../book-keeper'
-import { put, remove } from '../../cluster/txn'
-import { settlementKey } from '../../keyspace'
-import { drawersWhen, openShift, sellFor, settlementAt, startDrawerVenue } from '../../testing/drawer-venue'
-import { startFakePrinter } from '../../testing/fake-printer'
-import { smallVenue } from '../../testing/venue'
-import { quietLog } from '../../testing/log'
-import { enrolOlderTill } from '../../testing/older-till'
-import { settingsFor } from '../../testing/printing-till'
-import { standing } from '../../testing/terminal'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { checkFigures } from '../../checks/report-check'
+import { put, remove } from '../../cluster/etcd/txn'
+import { settlementKey } from '../../data/keyspace'
+import {
+  drawersWhen,
+  openShift,
+  sellFor,
+  settlementAt,
+  startDrawerVenue,
+} from '../../tools/testing/drawer-venue'
+import { startFakePrinter } from '../../tools/testing/fake-printer'
+import { quietLog } from '../../tools/testing/log'
+import { enrolOlderTill } from '../../tools/testing/older-till'
+import { settingsFor } from '../../tools/testing/printing-till'
+import { standing } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 import { readOrders } from '../orders'
 
 const changed = { code: 'EDITED_MEANWHILE' }

@@ -3,9 +3,15 @@ import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Input } from '#shared/contract/service'
 import { markOf, usualRules } from '#shared/drawers/shift'
-import { put, remove } from '../../cluster/txn'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
-import { cash, newSale, standing } from '../../testing/terminal'
+import { put, remove } from '../../cluster/etcd/txn'
+import {
+  closeWith,
+  drawersWhen,
+  openShift,
+  sellFor,
+  startDrawerVenue,
+} from '../../tools/testing/drawer-venue'
+import { cash, newSale, standing } from '../../tools/testing/terminal'
 
 const step = () => ({ operationId: newId() })
 const charged = { by: 'device', outcome: 'charged' } as const

@@ -1,11 +1,11 @@
 import { highest, type LastNumbers } from '#shared/drawers/last-numbers'
 import { safe } from '#shared/drawers/shift'
-import { allUnder } from '../../cluster/all-under'
-import { put } from '../../cluster/txn'
-import { keyspace, type Series, seriesKey } from '../../keyspace'
+import { allUnder } from '../../cluster/etcd/all-under'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace, type Series, seriesKey } from '../../data/keyspace'
 import type { Entry } from '../../terminal/audit-log'
-import { venueToday } from '../../terminal/venue-day'
 import type { Uses } from '../../terminal/uses'
+import { venueToday } from '../../terminal/venue-day'
 
 type Options = Uses<'connection' | 'replica' | 'clock'>
 

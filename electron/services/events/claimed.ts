@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { Compare, Connection, KeyValue } from '../../cluster/model'
-import { keyspace, prefixEnd } from '../../keyspace'
+import type { Compare, Connection, KeyValue } from '../../cluster/etcd/model'
+import { keyspace, prefixEnd } from '../../data/keyspace'
 
 /** Nobody has a place of the area: nothing is sold, reserved, held or blocked. */
 export function nothingClaimed(eventId: string, areaId: string): Compare {

@@ -1,9 +1,9 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Event, type TicketType, ticketTypesAtMost } from '#shared/events/event'
 import { coded } from '#shared/languages/coded'
-import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
-import { put, unchanged } from '../../cluster/txn'
-import { keyspace, prefixEnd } from '../../keyspace'
+import type { Compare, Connection, KeyValue, Op } from '../../cluster/etcd/model'
+import { put, unchanged } from '../../cluster/etcd/txn'
+import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 

@@ -1,5 +1,5 @@
 import { type Event, isListed, type TicketType } from '#shared/events/event'
-import type { ReplicaState } from '../../replica'
+import type { ReplicaState } from '../../data/replica'
 
 /** An event with its ticket types, as the replica has them. */
 export interface KnownEvent {

@@ -2,7 +2,7 @@ import { type Event, isListed } from '#shared/events/event'
 import { eventSeeker } from '#shared/events/event-seeker'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
-import { eventRow, type Replica, venueOf } from '../../replica'
+import { eventRow, type Replica, venueOf } from '../../data/replica'
 
 /** One page of drafts (the next first) or of past events (the latest first). A page ends with a whole production. */
 export async function listEvents(

@@ -1,8 +1,8 @@
 import type { Area } from '#shared/events/event'
 import { areaIdOf, type Section } from '#shared/halls/venue'
-import type { Op } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { claimKey, keyspace } from '../../keyspace'
+import type { Op } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { claimKey, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 
 /** The area with which an event sells a section. */

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { hallTicket, openHall } from '../../testing/hall'
-import { smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { hallTicket, openHall } from '../../tools/testing/hall'
+import { cash, newSale, seats, type TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 /** The event that is cancelled, and one that is not. */
 const { eventId, hall } = smallVenue

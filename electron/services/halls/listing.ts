@@ -3,7 +3,7 @@ import type { HallList, HallRow } from '#shared/halls/contract'
 import type { Hall } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Section } from '#shared/halls/venue'
-import { loadedEvents, type ReplicaState, venueOf } from '../../replica'
+import { loadedEvents, type ReplicaState, venueOf } from '../../data/replica'
 
 /** All halls by name, as this terminal knows them. */
 export function hallList(state: ReplicaState, nowMs: number): HallList {

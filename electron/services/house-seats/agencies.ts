@@ -1,6 +1,6 @@
 import { agencyOf } from '#shared/selling/block'
-import { keyspace } from '../../keyspace'
-import { keptOf, type ReplicaState } from '../../replica'
+import { keyspace } from '../../data/keyspace'
+import { keptOf, type ReplicaState } from '../../data/replica'
 import { type HeldPlace, heldPlaces } from './held-places'
 
 export interface AgencyAt {

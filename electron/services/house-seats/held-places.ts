@@ -4,8 +4,8 @@ import { endOf, type HoldRule } from '#shared/house-seats/rules'
 import type { Place } from '#shared/orders/order'
 import type { BlockWhy } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import { claimKey } from '../../keyspace'
-import { type EventInventory, holdRulesOf, placeAt, type ReplicaState, shownState } from '../../replica'
+import { claimKey } from '../../data/keyspace'
+import { type EventInventory, holdRulesOf, placeAt, type ReplicaState, shownState } from '../../data/replica'
 
 export type HeldPlace = { eventId: string; areaId: string; slot: number; why: BlockWhy }
 

@@ -1,9 +1,9 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Selling } from '../selling'
-import { createShopImports } from './venue/service'
 import { createImports } from './lists/service'
 import { createQuotas } from './quotas'
+import { createShopImports } from './venue/service'
 
 export const importsCapability = capability({
   start: (terminal: Terminal & { selling: Selling }) => ({

@@ -1,9 +1,9 @@
 import { newId } from '#shared/base/ids'
 import type { LogFilter, LogLine } from '#shared/logs/log-lines'
-import { gather } from '../../audit/gather'
-import { ClusterFailure } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import { gather } from '../../checks/audit/gather'
+import { ClusterFailure } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 
 /** The question and its answers expire after this time, if the till that asked has died. */

@@ -1,5 +1,5 @@
-import { put, unchanged } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import { put, unchanged } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { ended, onShelf, readMail, replaceMail } from './store'
 

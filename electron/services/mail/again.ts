@@ -1,6 +1,6 @@
 import type { MailName } from '#shared/mail/contract'
 import type { MailState } from '#shared/mail/mail'
-import { mailKey } from '../../keyspace'
+import { mailKey } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { changeMailing } from './mailing'
 import { changeMail, onShelf, waiting } from './store'

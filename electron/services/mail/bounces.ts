@@ -1,6 +1,6 @@
 import type { MailHost, MailProblem } from '#shared/mail/mail'
-import { settingOf } from '../../replica'
-import { backgroundJob } from '../../terminal/background-job'
+import { backgroundJob } from '../../cluster/background-job'
+import { settingOf } from '../../data/replica'
 import { keyIn, tokenIn } from './compose'
 import type { Courier } from './deliver'
 import { type Failure, oneLine, problemOf, type Server, trustOf } from './failures'

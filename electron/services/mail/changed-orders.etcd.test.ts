@@ -1,12 +1,12 @@
 import PostalMime from 'postal-mime'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { chosen, startFoyer } from '../../testing/foyer'
-import { smallVenue } from '../../testing/venue'
-import { account } from '../../testing/mail-server'
-import { startProvider } from '../../testing/mail-server/provider'
-import { seatMinor } from '../../testing/printing-till'
-import { cash, newSale, seats } from '../../testing/terminal'
+import { chosen, startFoyer } from '../../tools/testing/foyer'
+import { account } from '../../tools/testing/mail-server'
+import { startProvider } from '../../tools/testing/mail-server/provider'
+import { seatMinor } from '../../tools/testing/printing-till'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 it('mails reprinted tickets to their buyer, only a warning to a typed address, and the end of a reservation', async () => {
   using provider = await startProvider()

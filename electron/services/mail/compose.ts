@@ -1,7 +1,7 @@
 import { venueAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'
 import type { LetterBlock } from '#shared/mail/mail'
-import { publicLink, type ReplicaState, venueOf } from '../../replica'
+import { publicLink, type ReplicaState, venueOf } from '../../data/replica'
 import { oneLine } from './failures'
 import { asHtml, asText } from './layout'
 import type { Letter } from './outbox'

@@ -1,6 +1,6 @@
 import type { MailProblem } from '#shared/mail/mail'
-import { untilAnswered } from '../../cluster/until-answered'
-import { mailKey, type StoredMail } from '../../keyspace'
+import { untilAnswered } from '../../cluster/etcd/until-answered'
+import { mailKey, type StoredMail } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { compose } from './compose'
 import { oneLine, type Server } from './failures'

@@ -1,4 +1,4 @@
-import type { SecretKeeper } from '../../data-folder'
+import type { SecretKeeper } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Cancelling } from '../cancelling'

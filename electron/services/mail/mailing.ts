@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '#shared/contract/refusals'
-import type { Compare, Connection, Op } from '../../cluster/model'
-import { readKeys } from '../../cluster/read-keys'
-import { put, unchanged } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import type { Compare, Connection, Op } from '../../cluster/etcd/model'
+import { readKeys } from '../../cluster/etcd/read-keys'
+import { put, unchanged } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import { editTries } from '../../terminal/edit-record'
 import type { Server } from './failures'
 

@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { MailServer } from '#shared/mail/mail'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { drawPorts } from '../../cluster/local/ports'
-import { ClusterFailure, type Connection } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { instantOf } from '../../terminal/clock'
-import { admin, openMailVenue } from '../../testing/mail-venue'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { drawPorts } from '../../cluster/etcd/local/ports'
+import { ClusterFailure, type Connection } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { instantOf } from '../../platform/clock'
 import {
   hasMailServers,
   needsMailServers,
   startMailServer,
   type TestMailServer,
-} from '../../testing/mail-server'
-import { type Cut, startCuttingLine } from '../../testing/mail-server/cutting-line'
+} from '../../tools/testing/mail-server'
+import { type Cut, startCuttingLine } from '../../tools/testing/mail-server/cutting-line'
+import { admin, openMailVenue } from '../../tools/testing/mail-venue'
 import { turnMs } from './deliver'
 import { keptMs, pauseMs } from './store'
 

@@ -1,9 +1,9 @@
 import { assert, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
-import { chosen, firstOf, startFoyer } from '../../testing/foyer'
-import { hallTicket, openHall } from '../../testing/hall'
-import { cash } from '../../testing/terminal'
+import { chosen, firstOf, startFoyer } from '../../tools/testing/foyer'
+import { hallTicket, openHall } from '../../tools/testing/hall'
+import { cash } from '../../tools/testing/terminal'
 import { typedAddressOf } from './order-address'
 
 const [eventId, toEventId] = ['friday', 'saturday']

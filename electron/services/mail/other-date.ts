@@ -1,5 +1,5 @@
 import { v5 } from 'uuid'
-import { settingOf } from '../../replica'
+import { settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import type { AfterRebooking } from '../cancelling'
 import { readOrder } from '../orders'

@@ -1,9 +1,9 @@
 import type { z } from 'zod'
 import type { Language } from '#shared/base/language'
 import type { LetterBlock } from '#shared/mail/mail'
-import type { Op } from '../../cluster/model'
-import { absent, nested, put, remove } from '../../cluster/txn'
-import { keyspace, mailKey, outboxKey, type StoredMail } from '../../keyspace'
+import type { Op } from '../../cluster/etcd/model'
+import { absent, nested, put, remove } from '../../cluster/etcd/txn'
+import { keyspace, mailKey, outboxKey, type StoredMail } from '../../data/keyspace'
 
 /** The words of a message. The mail service adds the greeting and the house's name, and makes plain text and HTML. */
 export interface Letter {

@@ -1,6 +1,6 @@
 import type { MailStop } from '#shared/mail/mail'
-import { mailKey, type StoredMail } from '../../keyspace'
-import { settingOf } from '../../replica'
+import { mailKey, type StoredMail } from '../../data/keyspace'
+import { settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { readSetup } from './mailing'
 import { dayMs, isAwaited, lapsesMs, type Queue } from './queue'

@@ -1,5 +1,5 @@
 import { bulkhead } from 'cockatiel'
-import { keyspace, prefixEnd } from '../../keyspace'
+import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { type Found, indexed, instantAt, keptMs, mailAbout } from './store'
 

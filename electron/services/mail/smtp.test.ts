@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { account } from '../../testing/mail-server/configuration'
-import { startProvider } from '../../testing/mail-server/provider'
+import { account } from '../../tools/testing/mail-server/configuration'
+import { startProvider } from '../../tools/testing/mail-server/provider'
 import type { Server } from './failures'
 import { openSmtp } from './smtp'
 

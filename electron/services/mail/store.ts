@@ -1,9 +1,9 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { MailProblem, MailState } from '#shared/mail/mail'
-import type { Connection, KeyValue } from '../../cluster/model'
-import { getPrefix, maxOps, rangeAt, unchanged } from '../../cluster/txn'
-import { keyspace, mailKey, type Shelf, type StoredMail } from '../../keyspace'
-import type { Versioned } from '../../replica'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import { getPrefix, maxOps, rangeAt, unchanged } from '../../cluster/etcd/txn'
+import { keyspace, mailKey, type Shelf, type StoredMail } from '../../data/keyspace'
+import type { Versioned } from '../../data/replica'
 import { editTries } from '../../terminal/edit-record'
 import { mailWrites } from './outbox'
 

@@ -1,6 +1,6 @@
 import type { MoveEffects } from '#shared/moves/contract'
 import { type Obstacle, obstacleOf } from '#shared/moves/obstacles'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { gridPlan } from '#shared/testing/grid-plan'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { ClusterFailure } from '../../cluster/model'
-import { eventRow } from '../../replica'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { ClusterFailure } from '../../cluster/etcd/model'
+import { eventRow } from '../../data/replica'
 import {
   at,
   eventId,
@@ -16,8 +16,8 @@ import {
   sell,
   ticketMinor,
   withoutRows,
-} from '../../testing/moving-venue'
-import { refusedWith } from '../../testing/refused'
+} from '../../tools/testing/moving-venue'
+import { refusedWith } from '../../tools/testing/refused'
 
 const { venue, open, orderOf, slotsOf, claims } = movingVenue()
 

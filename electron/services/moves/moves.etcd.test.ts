@@ -3,13 +3,12 @@ import { newId } from '#shared/base/ids'
 import { unpackPlan } from '#shared/halls/packed'
 import type { HallPlan, PlanSeat } from '#shared/halls/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
-import { checkFigures } from '../../book-keeper'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { publishPlan } from '../../testing/halls'
-import { smallVenue } from '../../testing/venue'
-import { quietLog as log } from '../../testing/log'
-import { asProposed } from '../../testing/moving'
+import { checkFigures } from '../../checks/report-check'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { publishPlan } from '../../tools/testing/halls'
+import { quietLog as log } from '../../tools/testing/log'
+import { asProposed } from '../../tools/testing/moving'
 import {
   at,
   eventId,
@@ -22,10 +21,11 @@ import {
   sell,
   ticketMinor,
   withoutRows,
-} from '../../testing/moving-venue'
-import { inDays } from '../../testing/performances'
-import { refusedWith } from '../../testing/refused'
-import { cash, held, newSale } from '../../testing/terminal'
+} from '../../tools/testing/moving-venue'
+import { inDays } from '../../tools/testing/performances'
+import { refusedWith } from '../../tools/testing/refused'
+import { cash, held, newSale } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 const { venue, open, orderOf, slotsOf, claims } = movingVenue()
 const revisionOf = async (key: string) => (await venue.keys.get(key))?.modRevision

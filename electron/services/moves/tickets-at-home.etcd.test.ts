@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { scannedPaper } from '#shared/moves/moved-tickets'
-import { publishPlan } from '../../testing/halls'
+import { publishPlan } from '../../tools/testing/halls'
 import {
   at,
   eventId,
@@ -12,7 +12,7 @@ import {
   refund,
   sell,
   withoutRows,
-} from '../../testing/moving-venue'
+} from '../../tools/testing/moving-venue'
 
 const { open, orderOf } = movingVenue()
 

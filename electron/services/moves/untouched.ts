@@ -1,7 +1,7 @@
 import type { Slot } from '#shared/moves/seating'
 import { rangesOf, type SlotRange } from '#shared/selling/block'
-import type { Compare } from '../../cluster/model'
-import { claimKey } from '../../keyspace'
+import type { Compare } from '../../cluster/etcd/model'
+import { claimKey } from '../../data/keyspace'
 
 /** How many ranges of claims one transaction compares. */
 const rangesAtMost = 16

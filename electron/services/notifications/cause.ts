@@ -1,5 +1,5 @@
 import type { News } from '#shared/notifications/news'
-import { type ReplicaState, settingOf } from '../../replica'
+import { type ReplicaState, settingOf } from '../../data/replica'
 
 export const minuteMs = 60_000
 export const hourMs = 60 * minuteMs

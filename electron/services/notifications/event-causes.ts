@@ -1,7 +1,7 @@
 import { isListed } from '#shared/events/event'
 import type { GuestNews, NewsOf } from '#shared/notifications/news'
-import { keyspace } from '../../keyspace'
-import { type EventInventory, keptOf, type ReplicaState } from '../../replica'
+import { keyspace } from '../../data/keyspace'
+import { type EventInventory, keptOf, type ReplicaState } from '../../data/replica'
 import { aheadMs, freshForMs, minuteMs, type TimedCause } from './cause'
 
 interface EventCause extends TimedCause {

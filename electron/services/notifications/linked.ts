@@ -1,5 +1,5 @@
-import type { Connection, KeyValue } from '../../cluster/model'
-import { keyspace, type User } from '../../keyspace'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import { keyspace, type User } from '../../data/keyspace'
 
 interface Linked {
   kv: KeyValue

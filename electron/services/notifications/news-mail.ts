@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isForGuests, type News, news } from '#shared/notifications/news'
-import type { Op } from '../../cluster/model'
+import type { Op } from '../../cluster/etcd/model'
 import { mailKind } from '../mail'
 import { type Cause, hourMs, minuteMs } from './cause'
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { Connection } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { keyspace, releaseFormatVersion } from '../../keyspace'
-import { hallTicket, openHall } from '../../testing/hall'
-import { smallVenue } from '../../testing/venue'
-import { notifyingVenue } from '../../testing/notifying'
-import { cash, newSale } from '../../testing/terminal'
+import type { Connection } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace, releaseFormatVersion } from '../../data/keyspace'
+import { hallTicket, openHall } from '../../tools/testing/hall'
+import { notifyingVenue } from '../../tools/testing/notifying'
+import { cash, newSale } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 import { hourMs } from './cause'
 
 const {

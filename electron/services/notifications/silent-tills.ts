@@ -1,4 +1,4 @@
-import type { Touched } from '../../replica'
+import type { Touched } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { isShutOut, type KnowsShutOut } from './shut-out'
 import type { Trouble } from './troubles'

@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { catalogues } from '#shared/languages/all'
 import { type Mailing, mailing } from '#shared/notifications/news'
-import { type ReplicaState, settingOf } from '../../replica'
+import { type ReplicaState, settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import type { Letter, Reader } from '../mail'
 import { ensureCollectSecret } from '../orders'

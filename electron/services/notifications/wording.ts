@@ -1,9 +1,9 @@
-import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { knownLanguage, type Language } from '#shared/base/language'
+import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
 import type { News, NewsOf } from '#shared/notifications/news'
-import { keyspace } from '../../keyspace'
-import { keptOf, type ReplicaState, settingOf, venueOf } from '../../replica'
+import { keyspace } from '../../data/keyspace'
+import { keptOf, type ReplicaState, settingOf, venueOf } from '../../data/replica'
 
 /** The language that a person has chosen, or else that of the house's tickets. */
 export const languageOf = (state: ReplicaState, chosen: string | undefined): Language =>

@@ -1,7 +1,7 @@
-import { keyspace, prefixEnd } from '../../keyspace'
-import { venueOf } from '../../replica'
-import { dayAt } from '../../terminal/venue-day'
+import { keyspace, prefixEnd } from '../../data/keyspace'
+import { venueOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
+import { dayAt } from '../../terminal/venue-day'
 
 export interface Narrowing {
   /** How many purchases of each buyer are read. */

@@ -2,7 +2,7 @@ import { lossesAt } from '#shared/cancelling/called-off'
 import type { Event } from '#shared/events/event'
 import type { Place } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { claimKey } from '../../keyspace'
+import { claimKey } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { allOrders } from './read'
 

@@ -1,6 +1,6 @@
-import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
-import { auditPart } from '../../keyspace/audit-chain'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace } from '../../data/keyspace'
+import { auditPart } from '../../data/keyspace/audit-chain'
 import { trailEnds } from './trail'
 
 const readAtOnce = 200

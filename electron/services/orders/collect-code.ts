@@ -1,9 +1,9 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { textOf } from '#shared/codes/ticket-code'
 import type { Order } from '#shared/orders/order'
-import { absent, put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { settingOf } from '../../replica'
+import { absent, put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { settingOf } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 

@@ -5,10 +5,10 @@ import { listedOrder } from '#shared/door/listed-order'
 import { withoutGaps } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
-import { getPrefix, maxOps, rangeAt } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { dayAt } from '../../terminal/venue-day'
+import { getPrefix, maxOps, rangeAt } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
+import { dayAt } from '../../terminal/venue-day'
 import type { Party } from './of-event'
 
 type Reading = Uses<'connection' | 'replica' | 'clock'>

@@ -1,8 +1,8 @@
 import { amountOf } from '#shared/drawers/figures'
 import type { Order, Payment } from '#shared/orders/order'
 import { referenceOf } from '#shared/orders/shop-money'
-import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace } from '../../data/keyspace'
 import { orderIn, orderKey } from './read'
 
 /**

@@ -1,7 +1,7 @@
 import { searchText, seeker } from '#shared/base/folded'
 import { nameOn } from '#shared/orders/order-rules'
-import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace } from '../../data/keyspace'
 import { ordersKeptBetween, trailEnds } from './trail'
 
 /** How far back each trail is looked through for names: some weeks of a busy window. */

@@ -1,6 +1,6 @@
 import { oldCodesIn } from '#shared/orders/elsewhere'
-import type { Connection } from '../../cluster/model'
-import { keyspace, oldCodePrefix, prefixEnd } from '../../keyspace'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace, oldCodePrefix, prefixEnd } from '../../data/keyspace'
 
 const ordersAtMost = 100
 

@@ -2,9 +2,9 @@ import type { Action } from '#shared/contract/actions'
 import type { Posting } from '#shared/drawers/posting'
 import { numberText } from '#shared/orders/numbers'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import type { Entry } from '../../cluster/bulk'
-import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../keyspace'
-import { auditPart, chainHash, chainStart, numbersOf } from '../../keyspace/audit-chain'
+import type { Entry } from '../../cluster/etcd/bulk'
+import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../data/keyspace'
+import { auditPart, chainHash, chainStart, numbersOf } from '../../data/keyspace/audit-chain'
 
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
 export interface TillBooks {

@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { Connection, KeyValue, Op } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import type { Connection, KeyValue, Op } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 
 /*
  * Other services get at stored orders only through this file. Selling, which makes and changes them, is the exception.

@@ -4,7 +4,7 @@ import type { SeatNotSold } from '#shared/orders/find-orders'
 import type { Place } from '#shared/orders/order'
 import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import { type ReplicaState, sectionOf, shownState } from '../../replica'
+import { type ReplicaState, sectionOf, shownState } from '../../data/replica'
 
 /** How many seated events are looked through for a seat: those that are on, the nearest first. */
 const eventsAtMost = 40

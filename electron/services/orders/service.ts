@@ -1,5 +1,5 @@
 import type { FindOrders, FoundOrders, OrderView } from '#shared/orders/find-orders'
-import type { FeedItem } from '../../replica'
+import type { FeedItem } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
 import { type Buyers, createOrderSearch } from './find'
 import { type Party, readParties } from './of-event'

@@ -1,9 +1,9 @@
 import { type ActionName, isAction } from '#shared/contract/actions'
 import type { NumberKind } from '#shared/orders/numbers'
-import type { Connection, KeyValue } from '../../cluster/model'
-import { readKeys } from '../../cluster/read-keys'
-import { type AuditRecord, keyspace } from '../../keyspace'
-import { auditPart } from '../../keyspace/audit-chain'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import { readKeys } from '../../cluster/etcd/read-keys'
+import { type AuditRecord, keyspace } from '../../data/keyspace'
+import { auditPart } from '../../data/keyspace/audit-chain'
 
 const creations: ReadonlySet<string> = new Set<ActionName>([
   'sale',

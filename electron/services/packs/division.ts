@@ -1,6 +1,6 @@
 import { slotState } from '#shared/selling/occupancy'
-import { type Division, keyspace } from '../../keyspace'
-import { type AreaState, type EventInventory, shownState } from '../../replica'
+import { type Division, keyspace } from '../../data/keyspace'
+import { type AreaState, type EventInventory, shownState } from '../../data/replica'
 import { type Parts, performanceOf, rulesOf } from './parts'
 
 const radix = 36

@@ -5,7 +5,7 @@ import { seeksSeat } from '#shared/halls/typed-seat'
 import type { ManualTicketOffer } from '#shared/packs/contract'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import { isComp } from '#shared/users/approvals'
-import { type EventInventory, type ReplicaState, venueCharges } from '../../replica'
+import { type EventInventory, type ReplicaState, venueCharges } from '../../data/replica'
 import { freeToAll } from '../settings'
 
 /** The prices, with the fee, at which one person gets a place without a supervisor. A standing place has no zone. */

@@ -1,5 +1,5 @@
 import { type PackRules, usualPackRules } from '#shared/packs/pack'
-import { settingOf } from '../../replica'
+import { settingOf } from '../../data/replica'
 import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import { found } from '../../terminal/edit-record'

@@ -1,5 +1,5 @@
-import { loadedEvents } from '../../replica'
-import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
+import { loadedEvents } from '../../data/replica'
 import { restFactor } from './keeping'
 import type { Parts } from './parts'
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallVenue } from '../../testing/venue'
 import {
   doorOf,
   jobIs,
@@ -9,8 +8,9 @@ import {
   sellSeats,
   startPrintingTill,
   until,
-} from '../../testing/printing-till'
-import { cash, newSale, seats } from '../../testing/terminal'
+} from '../../tools/testing/printing-till'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 const { eventId, hall } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })

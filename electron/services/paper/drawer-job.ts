@@ -1,7 +1,7 @@
 import type { PaperSubject } from '#shared/drawers/paper/index'
 import { markOf } from '#shared/drawers/shift'
 import type { DrawerPaperName } from '#shared/paper/contract'
-import { instantOf } from '../../terminal/clock'
+import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, type StoredJob } from './journal'
 

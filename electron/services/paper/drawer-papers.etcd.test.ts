@@ -3,9 +3,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { closeWith, type DrawerTill, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
-import { type FakePrinter, startFakePrinter } from '../../testing/fake-printer'
-import { jobIs, settingsFor, until } from '../../testing/printing-till'
+import {
+  closeWith,
+  type DrawerTill,
+  openShift,
+  sellFor,
+  startDrawerVenue,
+} from '../../tools/testing/drawer-venue'
+import { type FakePrinter, startFakePrinter } from '../../tools/testing/fake-printer'
+import { jobIs, settingsFor, until } from '../../tools/testing/printing-till'
 
 const step = () => ({ operationId: newId() })
 const textsOf = ({ sheets }: FakePrinter) => sheets.map(({ lines }) => lines.join('\n'))

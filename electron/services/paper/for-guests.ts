@@ -1,5 +1,5 @@
 import type { PaperDesk } from '#shared/paper/contract'
-import type { Feed } from '../../replica'
+import type { Feed } from '../../data/replica'
 import type { StoredJob } from './journal'
 import type { Piece } from './printable'
 import type { Spool } from './spool'

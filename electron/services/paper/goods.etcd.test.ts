@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { PrinterSettings } from '#shared/paper/printer'
-import { smallVenue } from '../../testing/venue'
-import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../testing/printing-till'
-import { cash, newSale, seats } from '../../testing/terminal'
+import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../tools/testing/printing-till'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 const step = () => ({ operationId: newId() })
 const textsOf = ({ printer }: PrintingTill) => printer.sheets.map(({ lines }) => lines.join('\n'))

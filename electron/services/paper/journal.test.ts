@@ -2,7 +2,7 @@ import { appendFile, mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { quietLog } from '../../testing/log'
+import { quietLog } from '../../tools/testing/log'
 import { openPrintJournal, type StoredJob } from './journal'
 
 let folder: string

@@ -1,8 +1,8 @@
 import type { PaperSubject } from '#shared/drawers/paper/index'
 import type { Place } from '#shared/orders/order'
-import { cutTornLine, linesOf, openJournalFile } from '../../files/journal-file'
-import { writeWhole } from '../../files/write-whole'
-import type { Log } from '../../logging/log'
+import { cutTornLine, linesOf, openJournalFile } from '../../platform/files/journal-file'
+import { writeWhole } from '../../platform/files/write-whole'
+import type { Log } from '../../platform/logging/log'
 
 /** A print job for an order. Its pieces of paper are a header slip, the tickets for these places, the gift cards, then the receipt. */
 export interface StoredJob {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { startApp } from '../../testing/app'
-import type { FakePrinter, Mood } from '../../testing/fake-printer'
+import { startApp } from '../../tools/testing/app'
+import type { FakePrinter, Mood } from '../../tools/testing/fake-printer'
 import {
   admin,
   jobIs,
@@ -12,10 +12,10 @@ import {
   sellSeats,
   startPrintingTill,
   until,
-} from '../../testing/printing-till'
-import { startAppProcess } from '../../testing/started-process'
-import { cash, newSale, seats } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+} from '../../tools/testing/printing-till'
+import { startAppProcess } from '../../tools/testing/started-process'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 const signIn = { username: admin.username, password: admin.password }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { allEnglish } from '#shared/base/venue-languages'
-import { untranslated } from '../../testing/english-words'
-import { type PrintingTill, seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-till'
-import { cash, newSale, seats } from '../../testing/terminal'
+import { untranslated } from '../../tools/testing/english-words'
+import { type PrintingTill, seatMinor, sellSeats, startPrintingTill } from '../../tools/testing/printing-till'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { invoicePaper } from './documents/bill'
 
 const names = Object.entries({ 'Hall seat': 'Sitzplatz', Hall: 'Parkett', Adult: 'Vollpreis' }).map(

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { smallVenue } from '../../testing/venue'
-import { seatOn, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
-import { newSale, seats } from '../../testing/terminal'
+import { seatOn, sellSeats, startPrintingTill, until } from '../../tools/testing/printing-till'
+import { newSale, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 import { currentForMs, latestOf } from './latest-order'
 
 const { eventId, hall } = smallVenue

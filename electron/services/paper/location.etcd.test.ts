@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import type { ListEntry } from '#shared/events/venue-lists'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { smallVenue } from '../../testing/venue'
-import { sellSeats, startPrintingTill } from '../../testing/printing-till'
-import { told } from '../../testing/told'
-import { workerCluster } from '../../testing/worker-cluster'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { sellSeats, startPrintingTill } from '../../tools/testing/printing-till'
+import { told } from '../../tools/testing/told'
+import { smallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 it('prints the place under date and time, and the house’s street only for a place in the house', async () => {
   await using till = await startPrintingTill()

@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { withOnePaperEach } from '#shared/seasons/card'
-import { instantOf } from '../../terminal/clock'
+import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import type { StoredJob } from './journal'
 import { lastReceipt } from './receipt-copies'

@@ -3,9 +3,8 @@ import { join } from 'node:path'
 import { ORPCError } from '@orpc/client'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { startApp } from '../../testing/app'
-import { smallVenue } from '../../testing/venue'
-import { promisedMs } from '../../testing/patience'
+import { startApp } from '../../tools/testing/app'
+import { promisedMs } from '../../tools/testing/patience'
 import {
   admin,
   doorOf,
@@ -16,10 +15,11 @@ import {
   settingsFor,
   startPrintingTill,
   until,
-} from '../../testing/printing-till'
-import { soaking } from '../../testing/seed'
-import { cash, inHundreds, newSale, seats, standing } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+} from '../../tools/testing/printing-till'
+import { soaking } from '../../tools/testing/seed'
+import { cash, inHundreds, newSale, seats, standing } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 describe('after a sale', () => {
   it('prints one ticket a seat, each with its own seat and a code that a door without network verifies', async () => {

@@ -1,8 +1,8 @@
 import type { BillPaper } from './documents/bill'
 import type { HeadedPaper } from './documents/drawer'
 import type { GiftPaper } from './documents/gift'
-import type { PaperVenue } from './documents/venue'
 import type { TicketPaper } from './documents/ticket'
+import type { PaperVenue } from './documents/venue'
 import type { Delay, PrintJob } from './printer/print'
 
 /** The text of one piece of paper, before it is laid out for a printer. */

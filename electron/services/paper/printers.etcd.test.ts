@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { startApp } from '../../testing/app'
+import { startApp } from '../../tools/testing/app'
 import {
   admin,
   jobIs,
@@ -10,9 +10,9 @@ import {
   settingsFor,
   startPrintingTill,
   until,
-} from '../../testing/printing-till'
-import { cash, newSale, seats } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+} from '../../tools/testing/printing-till'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 it('without paper the drawer opens at once for each sale and each request, and not again with the new roll', async () => {
   await using till = await startPrintingTill({}, { hasAutomaticStatus: true })

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { seatMinor, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
+import { seatMinor, sellSeats, startPrintingTill, until } from '../../tools/testing/printing-till'
 
 it('gives out each receipt once as the original, on the roll or as a document, and then as a copy', async () => {
   await using till = await startPrintingTill({ printsTickets: false })

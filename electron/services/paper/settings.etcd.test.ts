@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { z } from 'zod'
-import { keyspace } from '../../keyspace'
-import { startPrintingTill } from '../../testing/printing-till'
-import { printAt } from '../../testing/raw-printing'
-import { workerCluster } from '../../testing/worker-cluster'
+import { keyspace } from '../../data/keyspace'
+import { startPrintingTill } from '../../tools/testing/printing-till'
+import { printAt } from '../../tools/testing/raw-printing'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 /** The addresses that release 0.11.0 can read. With any other, it cannot read the till's record at all. */
 const addressOfRelease11 = z.discriminatedUnion('kind', [

@@ -2,7 +2,7 @@ import type { Input } from '#shared/contract/service'
 import { fromStoredPrinter, toStoredPrinter } from '#shared/paper/printer'
 import { hasReceiptPrinter, type TillPrinters } from '#shared/paper/till-printers'
 import type { SessionUser } from '#shared/users/session-contract'
-import { keyspace, type StoredTerminal } from '../../keyspace'
+import { keyspace, type StoredTerminal } from '../../data/keyspace'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
 

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { type Envelope, keyspace } from '../../keyspace'
+import { type Envelope, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { type Change, editRecord } from '../../terminal/edit-record'
 import { isPaidUnattended } from '../../terminal/hosted'

@@ -1,12 +1,11 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { makeKey, programAt, serveApi } from '../../testing/api-venue'
-import { startApp } from '../../testing/app'
-import { bringToTonight, enrolSigner } from '../../testing/door'
-import { smallVenue } from '../../testing/venue'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
+import { startApp } from '../../tools/testing/app'
+import { bringToTonight, enrolSigner } from '../../tools/testing/door'
 import {
   admin,
   type PrintingTill,
@@ -15,10 +14,11 @@ import {
   sellSeats,
   startPrintingTill,
   until,
-} from '../../testing/printing-till'
-import { cash, newSale, seats } from '../../testing/terminal'
-import { told } from '../../testing/told'
-import { workerCluster } from '../../testing/worker-cluster'
+} from '../../tools/testing/printing-till'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { told } from '../../tools/testing/told'
+import { smallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 const { eventId } = smallVenue
 let till: PrintingTill

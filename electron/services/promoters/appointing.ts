@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import { passwordMark } from '../../keyspace'
+import { passwordMark } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { caughtUp } from '../../terminal/caught-up'
 import type { Uses } from '../../terminal/uses'

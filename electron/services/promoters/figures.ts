@@ -3,9 +3,9 @@ import type { Event } from '#shared/events/event'
 import type { OwnEvent, Sales } from '#shared/promoters/contract'
 import type { ReportPage } from '#shared/reports/contract'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
-import { eventRow } from '../../replica'
+import { eventRow } from '../../data/replica'
+import type { Warehouse } from '../../data/warehouse'
 import type { Uses } from '../../terminal/uses'
-import type { Warehouse } from '../../warehouse'
 
 export interface FiguresOptions extends Uses<'replica'> {
   warehouse: Pick<Warehouse, 'read' | 'state' | 'changed'>

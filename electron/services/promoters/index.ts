@@ -1,6 +1,6 @@
+import type { Warehouse } from '../../data/warehouse'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
-import type { Warehouse } from '../../warehouse'
 import type { Customers } from '../customers'
 import type { Settlements } from '../drawers'
 import type { Mail } from '../mail'
@@ -25,7 +25,7 @@ export const promotersCapability = capability({
     terminal.mail.addWriter(promoterPages.writer)
     return {
       promoterPages,
-      organisers: {
+      promoters: {
         ...createAppointing(terminal),
         ...createAllotting({ ...terminal, blocks: terminal.selling.blocks }),
       },
@@ -33,8 +33,8 @@ export const promotersCapability = capability({
     }
   },
   backgroundJobs: ({ promoterPages }) => [promoterPages],
-  routes: ({ organisers: promoters, ownEvents }): Routes<'promoters' | 'ownEvents'> => ({
-    organisers: promoters,
+  routes: ({ promoters, ownEvents }): Routes<'promoters' | 'ownEvents'> => ({
+    promoters,
     ownEvents: {
       list: (_, _signal, asker) => ownEvents.list(asker()),
       read: (input, _signal, asker) => ownEvents.read(asker(), input),

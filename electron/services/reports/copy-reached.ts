@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { Connection } from '../../cluster/model'
-import type { Warehouse } from '../../warehouse'
+import type { Connection } from '../../cluster/etcd/model'
+import type { Warehouse } from '../../data/warehouse'
 
 type Copy = Pick<Warehouse, 'state' | 'changed'>
 

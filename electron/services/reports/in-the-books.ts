@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
+import type { Warehouse } from '../../data/warehouse'
 import type { Uses } from '../../terminal/uses'
-import type { Warehouse } from '../../warehouse'
 import { copyIsCurrent } from './copy-reached'
 
 /**

@@ -1,13 +1,13 @@
 import { businessDays, dayText } from '#shared/base/business-day'
-import { languageFor } from '#shared/base/venue-languages'
 import type { Welcome } from '#shared/base/system-contract'
+import { languageFor } from '#shared/base/venue-languages'
 import type { SummariesState, SummaryProblem } from '#shared/reports/summaries-contract'
-import type { Connection } from '../../cluster/model'
-import { type Told, toldState } from '../../replica'
-import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
+import type { Connection } from '../../cluster/etcd/model'
+import { type Told, toldState } from '../../data/replica'
+import type { Warehouse } from '../../data/warehouse'
 import type { Kept } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
-import type { Warehouse } from '../../warehouse'
 import { copyIsCurrent } from './copy-reached'
 
 /** The last summary that was written: of which day, in days since 1970-01-01, and where. */

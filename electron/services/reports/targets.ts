@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
-import { keyspace } from '../../keyspace'
+import { keyspace } from '../../data/keyspace'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 

@@ -1,6 +1,6 @@
 import type { Package } from '#shared/seasons/package'
-import { keyspace } from '../../keyspace'
-import { keptOf, type ReplicaState } from '../../replica'
+import { keyspace } from '../../data/keyspace'
+import { keptOf, type ReplicaState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import type { Selling } from '../selling'

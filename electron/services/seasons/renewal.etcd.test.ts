@@ -2,12 +2,12 @@ import PostalMime from 'postal-mime'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Renewed } from '#shared/seasons/contract'
-import { refusalOf, startFoyer } from '../../testing/foyer'
-import { stepOn } from '../../testing/goods-venue'
-import { account } from '../../testing/mail-server'
-import { startProvider } from '../../testing/mail-server/provider'
-import { datesOf, holdSingle, openDates, openPackage, packagePrices } from '../../testing/season-venue'
-import { cash, newSale } from '../../testing/terminal'
+import { refusalOf, startFoyer } from '../../tools/testing/foyer'
+import { stepOn } from '../../tools/testing/goods-venue'
+import { account } from '../../tools/testing/mail-server'
+import { startProvider } from '../../tools/testing/mail-server/provider'
+import { datesOf, holdSingle, openDates, openPackage, packagePrices } from '../../tools/testing/season-venue'
+import { cash, newSale } from '../../tools/testing/terminal'
 
 const [old, next] = [datesOf('old'), datesOf('next')]
 const hourMs = 3_600_000

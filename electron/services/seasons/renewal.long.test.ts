@@ -1,12 +1,12 @@
 import { loadavg } from 'node:os'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { allUnder } from '../../cluster/all-under'
-import { keyspace } from '../../keyspace'
-import { startFoyer } from '../../testing/foyer'
-import { account } from '../../testing/mail-server'
-import { startProvider } from '../../testing/mail-server/provider'
-import { datesOf, openDates, openPackage } from '../../testing/season-venue'
+import { allUnder } from '../../cluster/etcd/all-under'
+import { keyspace } from '../../data/keyspace'
+import { startFoyer } from '../../tools/testing/foyer'
+import { account } from '../../tools/testing/mail-server'
+import { startProvider } from '../../tools/testing/mail-server/provider'
+import { datesOf, openDates, openPackage } from '../../tools/testing/season-venue'
 
 const subscribers = 400
 const [old, next] = [datesOf('old', 6), datesOf('next', 6)]

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { systemClock } from '../../terminal/clock'
-import { smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { systemClock } from '../../platform/clock'
+import { cash, newSale, seats, type TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 const { eventId, hall } = smallVenue
 const hourMs = 3_600_000

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { keptIn } from '../../data-folder'
+import { keptIn } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import { afterErasures } from '../customers'
 import type { Drawers } from '../drawers'

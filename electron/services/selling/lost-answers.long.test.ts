@@ -2,11 +2,11 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import { keyspace } from '../../keyspace'
-import type { FaultProxy } from '../../testing/fault-proxy'
-import { smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
+import { keyspace } from '../../data/keyspace'
+import type { FaultProxy } from '../../tools/testing/fault-proxy'
+import { cash, newSale, seats, standing, type TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 const { eventId, hall, floor } = smallVenue
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { allUnder } from '../../cluster/all-under'
-import { claimKey } from '../../keyspace'
-import { openSmallVenue } from '../../testing/venue'
-import { cash, held, startTerminal } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+import { allUnder } from '../../cluster/etcd/all-under'
+import { claimKey } from '../../data/keyspace'
+import { cash, held, startTerminal } from '../../tools/testing/terminal'
+import { openSmallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 import { listLost, lostOrder } from './index'
 
 async function tillOfNewVenue() {

@@ -1,8 +1,8 @@
 import { keptReason } from '#shared/backups/kept-place'
-import type { Connection, KeyValue, Op, Txn } from '../../cluster/model'
-import { absent, flattened, get, nested, packed, put, remove, unchanged } from '../../cluster/txn'
-import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../../keyspace'
-import { placeAt, type ReplicaState, rivalsOf } from '../../replica'
+import type { Connection, KeyValue, Op, Txn } from '../../cluster/etcd/model'
+import { absent, flattened, get, nested, packed, put, remove, unchanged } from '../../cluster/etcd/txn'
+import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../../data/keyspace'
+import { placeAt, type ReplicaState, rivalsOf } from '../../data/replica'
 
 /*
  * The places of a lost sale are kept from sale until somebody decides about it. Their claims are blocks, which every

@@ -1,10 +1,10 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { largestGroup } from '#shared/selling/group'
-import type { TestCluster } from '../../testing/cluster'
-import { smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { inHundreds, newSale, seats, type TestTerminal } from '../../testing/terminal'
+import type { TestCluster } from '../../tools/testing/cluster'
+import { inHundreds, newSale, seats, type TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 const { eventId } = smallVenue
 

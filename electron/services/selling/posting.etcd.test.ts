@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import { systemClock } from '../../terminal/clock'
-import { smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { closeShift, openShift } from '../../testing/shifts'
-import { cash, seats, type TestTerminal } from '../../testing/terminal'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { systemClock } from '../../platform/clock'
+import { closeShift, openShift } from '../../tools/testing/shifts'
+import { cash, seats, type TestTerminal } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 const venue = venueForEachTest()
 const { adultMinor } = smallVenue.hall

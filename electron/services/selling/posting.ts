@@ -6,12 +6,12 @@ import { isSameShift, lastStint, markOf, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
-import type { Op } from '../../cluster/model'
-import { put } from '../../cluster/txn'
-import { drawerKey, keyspace, type Sequences } from '../../keyspace'
-import { drawerRulesOf, type ReplicaState } from '../../replica'
-import { dayAt, venueToday } from '../../terminal/venue-day'
+import type { Op } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { drawerKey, keyspace, type Sequences } from '../../data/keyspace'
+import { drawerRulesOf, type ReplicaState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
+import { dayAt, venueToday } from '../../terminal/venue-day'
 
 export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
   /** Whether the shift was counted at this till while the cluster did not answer. */

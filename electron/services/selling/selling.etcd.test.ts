@@ -1,11 +1,11 @@
 import { appendFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { keyspace, type StoredOrder } from '../../keyspace'
-import { changeTicketType, openSmallVenue, smallVenue } from '../../testing/venue'
-import { venueForEachTest } from '../../testing/venue-for-each-test'
-import { refusedWith } from '../../testing/refused'
-import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
+import { keyspace, type StoredOrder } from '../../data/keyspace'
+import { refusedWith } from '../../tools/testing/refused'
+import { cash, newSale, seats, standing, type TestTerminal } from '../../tools/testing/terminal'
+import { changeTicketType, openSmallVenue, smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 const { eventId, hall, floor } = smallVenue
 

@@ -6,8 +6,8 @@ import {
   needsMending,
   type Txn,
   type TxnResult,
-} from '../../cluster/model'
-import type { Clock } from '../../terminal/clock'
+} from '../../cluster/etcd/model'
+import type { Clock } from '../../platform/clock'
 import { isUnanswered } from '../../terminal/refusing'
 
 /** Between two tries of the same message; the connection has already waited for its deadline. */

@@ -3,16 +3,21 @@ import { beforeAll, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { openCard } from '#shared/orders/order-rules'
-import { auditKeyspace } from '../../audit/audit-keyspace'
-import type { Connection } from '../../cluster/model'
-import { remove } from '../../cluster/txn'
-import { claimKey, keyspace, lentKey } from '../../keyspace'
-import type { TestCluster } from '../../testing/cluster'
-import { openSmallVenue, smallVenue } from '../../testing/venue'
-import { soaking } from '../../testing/seed'
-import { conditionOf, type SlotCondition, type SlotStepName, slotSteps } from '../../testing/slot-states'
-import { cash, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import type { Connection } from '../../cluster/etcd/model'
+import { remove } from '../../cluster/etcd/txn'
+import { claimKey, keyspace, lentKey } from '../../data/keyspace'
+import type { TestCluster } from '../../tools/testing/cluster'
+import { soaking } from '../../tools/testing/seed'
+import {
+  conditionOf,
+  type SlotCondition,
+  type SlotStepName,
+  slotSteps,
+} from '../../tools/testing/slot-states'
+import { cash, seats, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
+import { openSmallVenue, smallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 const { eventId, hall } = smallVenue
 const { areaId } = hall

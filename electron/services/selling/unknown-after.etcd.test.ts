@@ -2,12 +2,12 @@ import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { ClusterFailure } from '../../cluster/model'
-import { systemClock } from '../../terminal/clock'
-import type { TestCluster } from '../../testing/cluster'
-import { openSmallVenue, smallVenue } from '../../testing/venue'
-import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
-import { workerCluster } from '../../testing/worker-cluster'
+import { ClusterFailure } from '../../cluster/etcd/model'
+import { systemClock } from '../../platform/clock'
+import type { TestCluster } from '../../tools/testing/cluster'
+import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
+import { openSmallVenue, smallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
 
 const { hall } = smallVenue
 

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { type Replica, settingOf } from '../../replica'
+import { type Replica, settingOf } from '../../data/replica'
 
 const minuteMs = 60_000
 

@@ -1,4 +1,4 @@
-import { type Replica, settingOf } from '../../replica'
+import { type Replica, settingOf } from '../../data/replica'
 
 const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { taxesIn } from '#shared/orders/taxes'
-import { makeKey, programAt, serveApi } from '../../testing/api-venue'
-import { startDrawerVenue } from '../../testing/drawer-venue'
-import { smallVenue } from '../../testing/venue'
-import { startPrintingTill } from '../../testing/printing-till'
-import { cash, newSale, standing } from '../../testing/terminal'
+import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
+import { startDrawerVenue } from '../../tools/testing/drawer-venue'
+import { startPrintingTill } from '../../tools/testing/printing-till'
+import { cash, newSale, standing } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 
 const { eventId } = smallVenue
 const none = { tax: null, fee: null }

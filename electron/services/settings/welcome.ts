@@ -1,8 +1,8 @@
 import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
-import { cliCommand } from '../../installation'
-import { formatVersions, releaseFormatVersion } from '../../keyspace'
-import { settingOf, venueCharges, venueOf } from '../../replica'
+import { formatVersions, releaseFormatVersion } from '../../data/keyspace'
+import { settingOf, venueCharges, venueOf } from '../../data/replica'
+import { cliCommand } from '../../platform/installation'
 import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 

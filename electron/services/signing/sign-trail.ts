@@ -1,9 +1,9 @@
 import { detailOf } from '#shared/contract/actions'
 import { type Signed, type SigningDeviceKind, signedName, signingDeviceKinds } from '#shared/signing/signing'
-import { absent, put, unchanged } from '../../cluster/txn'
-import { type AuditRecord, keyspace, prefixEnd, type StoredSigner } from '../../keyspace'
-import { auditPart } from '../../keyspace/audit-chain'
-import { instantOf } from '../../terminal/clock'
+import { absent, put, unchanged } from '../../cluster/etcd/txn'
+import { type AuditRecord, keyspace, prefixEnd, type StoredSigner } from '../../data/keyspace'
+import { auditPart } from '../../data/keyspace/audit-chain'
+import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import { signingDevices, type ToSign } from './devices'
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { SigningDeviceKind } from '#shared/signing/signing'
-import { keyspace, prefixEnd } from '../../keyspace'
-import { auditPart } from '../../keyspace/audit-chain'
-import { closeWith, openShift, sellFor, startDrawerVenue } from '../../testing/drawer-venue'
-import { startFakePrinter } from '../../testing/fake-printer'
-import { settingsFor } from '../../testing/printing-till'
+import { keyspace, prefixEnd } from '../../data/keyspace'
+import { auditPart } from '../../data/keyspace/audit-chain'
+import { closeWith, openShift, sellFor, startDrawerVenue } from '../../tools/testing/drawer-venue'
+import { startFakePrinter } from '../../tools/testing/fake-printer'
+import { settingsFor } from '../../tools/testing/printing-till'
 
 it('signs each receipt and Z report once with a counter, notes a failure, and sells on', async () => {
   await using venue = await startDrawerVenue()

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { askInviter } from '../../cluster/gateway/inviter'
-import { accessBeforeRestore, lastTillFolder } from '../../data-folder'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
+import { accessBeforeRestore, lastTillFolder } from '../../cluster/data-folder'
+import { askInviter } from '../../cluster/etcd/gateway/inviter'
 import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
-import { type BackgroundJob, backgroundJob } from '../../terminal/background-job'
 import type { Invitations } from './invitations'
 import { addressNear } from './invitations/own-addresses'
 

@@ -1,5 +1,5 @@
-import { keptIn, versionsDir } from '../../data-folder'
-import { isPacked } from '../../installation'
+import { keptIn, versionsDir } from '../../cluster/data-folder'
+import { isPacked } from '../../platform/installation'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'

@@ -1,11 +1,11 @@
 import { type Event, isListed, whyNotOnSale } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
 import type { Offered } from '#shared/training/exercises'
-import { allUnder } from '../../cluster/all-under'
-import type { Entry } from '../../cluster/bulk'
-import { allKinds, type Claim, keyspace, releaseFormatVersion, type Traits } from '../../keyspace'
-import { type AreaState, type EventInventory, type ReplicaState, stateOf } from '../../replica'
-import { instantOf } from '../../terminal/clock'
+import { allUnder } from '../../cluster/etcd/all-under'
+import type { Entry } from '../../cluster/etcd/bulk'
+import { allKinds, type Claim, keyspace, releaseFormatVersion, type Traits } from '../../data/keyspace'
+import { type AreaState, type EventInventory, type ReplicaState, stateOf } from '../../data/replica'
+import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 
 /** No real till has this number, so a training's order numbers and tickets name nothing in the real house. */

@@ -1,6 +1,6 @@
 import type { Exercise } from '#shared/training/exercises'
 import { afterOrder, emptySheet, type Sheet, ticked } from '#shared/training/sheet'
-import { type Told, toldState } from '../../replica'
+import { type Told, toldState } from '../../data/replica'
 import type { DrawerDone } from '../drawers'
 import type { DoneStep } from '../selling'
 

@@ -1,7 +1,7 @@
 import { mayCall } from '#shared/users/roles'
-import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
-import type { ReplicaState } from '../../replica'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import type { ReplicaState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 
 /** Writes a trainee and the house's supervisors into the copy: without passwords, and with the practice PIN. */

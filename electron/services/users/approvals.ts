@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { StepName } from '#shared/users/approvals'
-import type { Clock } from '../../terminal/clock'
+import type { Clock } from '../../platform/clock'
 
 /** Long enough for a retry after a lost answer, too short to keep for the next customer. */
 const approvalTtlMs = 5 * 60_000

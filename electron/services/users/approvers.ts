@@ -1,7 +1,7 @@
 import type { Approver } from '#shared/users/approvals-contract'
 import type { UserSummary } from '#shared/users/contract'
 import { mayCall } from '#shared/users/roles'
-import { type ReplicaState, settingOf } from '../../replica'
+import { type ReplicaState, settingOf } from '../../data/replica'
 
 /** The supervisors or the cashiers who have a PIN. A demonstration tells its PIN until it is changed. */
 export function withPins(

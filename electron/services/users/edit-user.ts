@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
 import { mayCall } from '#shared/users/roles'
-import type { Compare, Connection, KeyValue } from '../../cluster/model'
-import { unchanged } from '../../cluster/txn'
-import { keyspace, prefixEnd, type User } from '../../keyspace'
+import type { Compare, Connection, KeyValue } from '../../cluster/etcd/model'
+import { unchanged } from '../../cluster/etcd/txn'
+import { keyspace, prefixEnd, type User } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../../terminal/clock'
+import type { Clock } from '../../platform/clock'
 import { hashPassword, isQuickHash, passwordFits } from './passwords'
 import { createSignInPauses } from './sign-in-pauses'
 

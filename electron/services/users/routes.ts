@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { drawerRulesOf } from '../../replica'
+import { drawerRulesOf } from '../../data/replica'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
 import type { Approvals } from './approvals'

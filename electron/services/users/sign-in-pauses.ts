@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { Clock } from '../../terminal/clock'
+import type { Clock } from '../../platform/clock'
 
 /** Pauses begin at this many wrong passwords in a row. Each further wrong password doubles the pause. */
 const freeTries = 5

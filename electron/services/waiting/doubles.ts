@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { WaitingListEntry } from '../../keyspace'
+import type { WaitingListEntry } from '../../data/keyspace'
 import { waitingListAt } from '../selling'
 import { editEntry } from './edit-list'
 import { hasOpenOffer, type Parts, refused } from './parts'

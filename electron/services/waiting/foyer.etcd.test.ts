@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { minuteMs, soldOutNight, stepOn } from '../../testing/sold-out-night'
-import { seats, type TestTerminal } from '../../testing/terminal'
+import { minuteMs, soldOutNight, stepOn } from '../../tools/testing/sold-out-night'
+import { seats, type TestTerminal } from '../../tools/testing/terminal'
 import { readFigures } from './views'
 
 let till: TestTerminal

@@ -1,5 +1,5 @@
-import { keyspace } from '../../keyspace'
-import { keptOf } from '../../replica'
+import { keyspace } from '../../data/keyspace'
+import { keptOf } from '../../data/replica'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Mail } from '../mail'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { apiPrefix } from '#shared/api/venue-server'
 import type { ServerState } from '#shared/api/server-contract'
+import { apiPrefix } from '#shared/api/venue-server'
 import { newId } from '#shared/base/ids'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'

@@ -1,7 +1,7 @@
 import type { PlanVersionId } from '#shared/events/event'
 import { freeId } from '#shared/events/event-details'
-import { isSameName } from '#shared/events/venue-lists'
 import type { EventChoices, PlanChoice } from '#shared/events/make-events'
+import { isSameName } from '#shared/events/venue-lists'
 import { eventsText } from '../../ui/text/later'
 import {
   type AreaDraft,

@@ -1,10 +1,10 @@
 import { type BlockWhy, rangesOf, slotsOf } from '#shared/selling/block'
 import { canBeTaken } from '#shared/selling/occupancy'
+import { offerForZone, offersOf, priceFor } from '../../sale/rules/offers'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
 import { areaOf, type Plan, seatAt } from '../../seat-plan/plan'
 import type { PlannedInventory } from '../../stores/inventory'
 import { timeZoneNow } from '../../stores/terminal'
-import { offerForZone, offersOf, priceFor } from '../../sale/rules/offers'
 import { named } from '../../ui/text'
 import { seatsInWords } from '../selling/seat-map/choosing'
 

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
-import type { VenueTerms } from '#shared/imports/venue-terms'
 import { noVerdicts } from '#shared/imports/in-parts'
+import type { VenueTerms } from '#shared/imports/venue-terms'
 import type { State } from '../../gallery/state'
 
 const path = '/manage/import'

@@ -13,8 +13,8 @@ import { chosenIn } from './rules/choices'
 import { leadOf } from './rules/leads'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useTelling, useVenueMoment } from './use-venue'
 import { rowsOf, useReports } from './use-reports'
+import { useTelling, useVenueMoment } from './use-venue'
 
 const steps = {
   production: {

@@ -3,8 +3,8 @@ import { CopyState } from './copy-state'
 import { daysOf, type Period } from './rules/days'
 import { openingPeriod } from './rules/opening'
 import { useAsked } from './use-asked'
-import { useVenueMoment } from './use-venue'
 import { rowsOf, useReports } from './use-reports'
+import { useVenueMoment } from './use-venue'
 
 /**
  * Gives a page about one day the day to open on: the `usual` one or, while nothing was sold on it, the last one of four

@@ -30,8 +30,8 @@ import { SoldSeats } from './seats/sold-seats'
 import { Stamp } from './stamp'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
-import { useTelling, useVenueMoment } from './use-venue'
 import { rowsOf, useReports } from './use-reports'
+import { useTelling, useVenueMoment } from './use-venue'
 
 /** In pixels: a chart's height, and the height per bar when there are few bars. */
 const chartHeight = 190

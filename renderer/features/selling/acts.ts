@@ -3,8 +3,6 @@ import { amountText } from '#shared/base/money'
 import { Refusal } from '#shared/contract/refusals'
 import type { Price, TicketType } from '#shared/events/event'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { inCash } from '../../stores/terminal'
-import { sellingNow } from '../../stores/use-selling'
 import {
   currentBasket,
   currentBill,
@@ -21,6 +19,8 @@ import { type Offer, offerForZone, priceFor } from '../../sale/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../sale/rules/picks'
 import { type PlaceId, placeOf } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
+import { inCash } from '../../stores/terminal'
+import { sellingNow } from '../../stores/use-selling'
 import { confirmIfNeeded } from '../../ui/confirm-prompt'
 import { focusPlace } from '../../ui/focus-place'
 import { changeWarning } from '../../ui/odd-change'

@@ -1,6 +1,4 @@
 import { useMemo } from 'react'
-import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/inventory'
-import { timeZoneNow } from '../../stores/terminal'
 import {
   chosenOffer,
   type Offer,
@@ -9,6 +7,8 @@ import {
   priceKeys,
   usualOffer,
 } from '../../sale/rules/offers'
+import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/inventory'
+import { timeZoneNow } from '../../stores/terminal'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 

@@ -1,11 +1,11 @@
 import { create } from 'zustand'
 import type { Seating } from '#shared/selling/why-best'
-import { allOf } from '../../stores/follow-feed'
 import { exchangeInForce } from '../../sale/exchange/exchange-store'
 import { notify, undoing, useExchange, useNotice, useTill } from '../../sale/page-till'
 import type { Sale } from '../../sale/payment/sale'
 import type { PlaceId } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
+import { allOf } from '../../stores/follow-feed'
 import { counterText } from '../../ui/text'
 
 /** Seats that the price keys chose. The next key moves the group to the best seats for its new size. */

@@ -1,11 +1,11 @@
 import { type ComponentType, use } from 'react'
 import { FeeCard } from './fee-card'
 import { FreeTicketsCard } from './free-tickets-card'
-import { VenueCard } from './venue-card'
 import { ReadSettings, type SellingCardProps } from './parts/use-settings'
 import { RoundingCard } from './rounding-card'
 import { TaxCard } from './tax-card'
 import { TimesCard } from './times-card'
+import { VenueCard } from './venue-card'
 
 export { LanguagesCard } from './languages-card'
 

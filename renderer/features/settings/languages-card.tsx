@@ -1,5 +1,5 @@
-import { allEnglish, languageFor, ownNamesAtMost, type VenueLanguages } from '#shared/base/venue-languages'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
+import { allEnglish, languageFor, ownNamesAtMost, type VenueLanguages } from '#shared/base/venue-languages'
 import { refreshWelcome, useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { LanguageSelect } from '../../ui/language-select'

@@ -19,11 +19,11 @@ import { useAction } from '../../ui/use-action'
 import { useNow } from '../../ui/use-now'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { BypassForm } from './bypass-form'
+import { EntryActions } from './entry-actions'
 import { LateGuests } from './late-guests'
 import { OfferTime } from './offer-time'
-import { EntryActions } from './entry-actions'
-import { WaitingListForm } from './waiting-list-form'
 import { entriesFor, WaitingListEntries } from './waiting-list-entries'
+import { WaitingListForm } from './waiting-list-form'
 
 const text = laterText.waitingText
 

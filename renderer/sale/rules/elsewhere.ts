@@ -4,8 +4,8 @@ import type { PlannedInventory } from '../../stores/inventory'
 import { named } from '../../ui/text'
 import { type Offer, placesOf } from './offers'
 import type { PlaceId } from './places'
-import { seatedParts } from './seat-parts'
 import type { TicketRequest } from './requests'
+import { seatedParts } from './seat-parts'
 
 /** An alternative to a wish that cannot be met. */
 export interface Elsewhere extends TicketRequest {

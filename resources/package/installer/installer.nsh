@@ -84,7 +84,7 @@
 !macroend
 
 # Writes a task that runs this user's entries in the Startup folder at boot. Only a computer that holds data has such an
-# entry (electron/keeper/at-boot.ts). The task runs as that user, and needs no password.
+# entry (electron/cluster/node-agent/at-boot.ts). The task runs as that user, and needs no password.
 !macro writeBootTask
   ExpandEnvStrings $1 "%USERDOMAIN%\%USERNAME%"
   SetShellVarContext current

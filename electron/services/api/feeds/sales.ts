@@ -8,7 +8,7 @@ import type { ReportColumnKind } from '#shared/reports/column'
 import type { ReportFilter, ReportPage } from '#shared/reports/contract'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
-import type { Warehouse } from '../../../warehouse'
+import type { Warehouse } from '../../../data/warehouse'
 
 type Copy = Pick<Warehouse, 'read' | 'state' | 'changed'>
 

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import type { Order } from '#shared/orders/order'
-import type { Written } from '../../../cluster/model'
-import { keyspace, kindOf, type RestoreEpoch, type Traits } from '../../../keyspace'
-import { chainHash } from '../../../keyspace/audit-chain'
+import type { Written } from '../../../cluster/etcd/model'
+import { keyspace, kindOf, type RestoreEpoch, type Traits } from '../../../data/keyspace'
+import { chainHash } from '../../../data/keyspace/audit-chain'
 import { orderIdIn, orderIn } from '../../orders'
 
 /** A confirmed transaction, as far as it comes back after a restore. */

@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
-import { readKeys } from '../../../cluster/read-keys'
-import { keyspace, kindAndParts, type RestoreEpoch } from '../../../keyspace'
+import { readKeys } from '../../../cluster/etcd/read-keys'
+import { keyspace, kindAndParts, type RestoreEpoch } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
 import {

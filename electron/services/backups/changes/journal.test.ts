@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { linesOf, openJournalFile } from '../../../files/journal-file'
-import { quietLog } from '../../../testing/log'
+import { linesOf, openJournalFile } from '../../../platform/files/journal-file'
+import { quietLog } from '../../../tools/testing/log'
 import { type Change, inReplayOrder } from './change'
 import { openChangeJournal } from './journal'
 

@@ -1,6 +1,6 @@
-import type { Connection, Txn, Written } from '../../../cluster/model'
-import { fits, put, writesIn } from '../../../cluster/txn'
-import { keyspace, type RestoreEpoch } from '../../../keyspace'
+import type { Connection, Txn, Written } from '../../../cluster/etcd/model'
+import { fits, put, writesIn } from '../../../cluster/etcd/txn'
+import { keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import { comesBack } from './change'
 
 const { audit, importRun, stamp } = keyspace

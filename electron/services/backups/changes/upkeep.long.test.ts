@@ -1,10 +1,10 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { sellSeat } from '../../../testing/restored-trade'
-import { dayMs, startRestoringVenue, untilRecovered } from '../../../testing/restoring-venue'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { sellSeat } from '../../../tools/testing/restored-trade'
+import { dayMs, startRestoringVenue, untilRecovered } from '../../../tools/testing/restoring-venue'
 
 it('drops the days that the oldest kept backup has, but none of the last eight weeks', async () => {
   await using venue = await startRestoringVenue()

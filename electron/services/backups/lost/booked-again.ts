@@ -1,6 +1,6 @@
 import { isAction } from '#shared/contract/actions'
 import { isSameShift } from '#shared/drawers/shift'
-import { unchanged } from '../../../cluster/txn'
+import { unchanged } from '../../../cluster/etcd/txn'
 import type { Uses } from '../../../terminal/uses'
 import { joinShift, posted } from '../../selling'
 import { lostMoney, lostSteps, type OrderStates } from './records'

@@ -3,19 +3,19 @@ import { basename, join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { checkFigures } from '../../../book-keeper'
-import { closeWith, openShift } from '../../../testing/drawer-venue'
-import { aGift, holdSeats, stepOn } from '../../../testing/goods-venue'
-import { quietLog } from '../../../testing/log'
-import { admin } from '../../../testing/printing-till'
-import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
+import { checkFigures } from '../../../checks/report-check'
+import { closeWith, openShift } from '../../../tools/testing/drawer-venue'
+import { aGift, holdSeats, stepOn } from '../../../tools/testing/goods-venue'
+import { quietLog } from '../../../tools/testing/log'
+import { admin } from '../../../tools/testing/printing-till'
+import { reserveSeat, sellSeat, step } from '../../../tools/testing/restored-trade'
 import {
   missingAt,
   type RestoringTill,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-venue'
-import { cash } from '../../../testing/terminal'
+} from '../../../tools/testing/restoring-venue'
+import { cash } from '../../../tools/testing/terminal'
 
 const byGift = (code: string) => ({ payments: [{ method: 'gift' as const, amountMinor: 40_00, code }] })
 const byVoucher = { vouchers: ['TEN'], payments: cash(30_00) }

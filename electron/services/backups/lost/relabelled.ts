@@ -2,7 +2,7 @@ import { newId } from '#shared/base/ids'
 import { saySame, withSeatsMoved } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { placeAt, type ReplicaState } from '../../../replica'
+import { placeAt, type ReplicaState } from '../../../data/replica'
 
 /** A lost order with today's labels and doors, where a performance has moved to another plan without it. */
 export function relabelled(state: ReplicaState, lost: Order): Order {

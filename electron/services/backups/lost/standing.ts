@@ -3,8 +3,8 @@ import { type Reseating, withSeatsMoved } from '#shared/moves/moved-tickets'
 import type { Order, Place } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { slotState } from '#shared/selling/occupancy'
-import { claimKey, claimsOf } from '../../../keyspace'
-import { type ReplicaState, stateOf } from '../../../replica'
+import { claimKey, claimsOf } from '../../../data/keyspace'
+import { type ReplicaState, stateOf } from '../../../data/replica'
 import type { OrderStates } from './records'
 
 /**

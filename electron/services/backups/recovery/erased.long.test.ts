@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { filesUnder, sellSeat, step } from '../../../testing/restored-trade'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { filesUnder, sellSeat, step } from '../../../tools/testing/restored-trade'
 import {
   missingAt,
   type RestoringTill,
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-venue'
+} from '../../../tools/testing/restoring-venue'
 import { mailWrites } from '../../mail/outbox'
 
 const { user, email, stamp } = keyspace

@@ -1,6 +1,6 @@
-import { ClusterFailure, type Connection } from '../../../cluster/model'
-import { fits, unchanged } from '../../../cluster/txn'
-import { restoreEpochKey } from '../../../keyspace'
+import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
+import { fits, unchanged } from '../../../cluster/etcd/txn'
+import { restoreEpochKey } from '../../../data/keyspace'
 import type { Reading } from './restore-epoch'
 
 export class RestoreEpochChanged extends ClusterFailure {

@@ -1,4 +1,4 @@
-import type { Connection } from '../../../cluster/model'
+import type { Connection } from '../../../cluster/etcd/model'
 
 export interface Gate {
   /** Whether the cluster may lack what was confirmed. */

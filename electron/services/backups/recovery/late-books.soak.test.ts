@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { lastDayOf, monthOf } from '#shared/reports/months'
-import { checkFigures } from '../../../book-keeper'
-import { storedAt } from '../../../book-keeper/stored'
-import { keyspace } from '../../../keyspace'
-import { closeWith, openShift, sellFor } from '../../../testing/drawer-venue'
-import { stepOn } from '../../../testing/goods-venue'
-import { quietLog } from '../../../testing/log'
-import { admin } from '../../../testing/printing-till'
-import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
+import { checkFigures } from '../../../checks/report-check'
+import { storedAt } from '../../../checks/report-check/stored'
+import { keyspace } from '../../../data/keyspace'
+import { readNow } from '../../../data/warehouse/read-now'
+import { closeWith, openShift, sellFor } from '../../../tools/testing/drawer-venue'
+import { stepOn } from '../../../tools/testing/goods-venue'
+import { quietLog } from '../../../tools/testing/log'
+import { admin } from '../../../tools/testing/printing-till'
+import { reserveSeat, sellSeat, step } from '../../../tools/testing/restored-trade'
 import {
   dayMs,
   missingAt,
@@ -16,9 +17,8 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-venue'
-import { cash } from '../../../testing/terminal'
-import { readNow } from '../../../warehouse/read-now'
+} from '../../../tools/testing/restoring-venue'
+import { cash } from '../../../tools/testing/terminal'
 import { readRestoreEpoch } from './restore-epoch'
 
 const byCard = { payments: [{ method: 'card' as const, amountMinor: 40_00 }] }

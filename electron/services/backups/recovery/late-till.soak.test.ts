@@ -1,19 +1,26 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { makeKey, programAt, serveApi } from '../../../testing/api-venue'
-import { closeWith, openShift, settlementAt } from '../../../testing/drawer-venue'
-import { firstOf } from '../../../testing/foyer'
-import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
+import { makeKey, programAt, serveApi } from '../../../tools/testing/api-venue'
+import { closeWith, openShift, settlementAt } from '../../../tools/testing/drawer-venue'
+import { firstOf } from '../../../tools/testing/foyer'
+import {
+  booksOf,
+  filesUnder,
+  reserveSeat,
+  sellSeat,
+  shopOrder,
+  step,
+} from '../../../tools/testing/restored-trade'
 import {
   dayMs,
   missingAt,
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-venue'
-import { startAppProcess } from '../../../testing/started-process'
-import { cash } from '../../../testing/terminal'
+} from '../../../tools/testing/restoring-venue'
+import { startAppProcess } from '../../../tools/testing/started-process'
+import { cash } from '../../../tools/testing/terminal'
 
 /** Restores a backup while only a till runs that has seen nothing of what followed it. */
 async function restoreWithout(venue: RestoringVenue, backup: string) {

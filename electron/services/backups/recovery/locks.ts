@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
-import { writesIn } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { locksIn, type Replica } from '../../../replica'
+import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
+import { writesIn } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { locksIn, type Replica } from '../../../data/replica'
 
 /** The same connection, but it sends no transaction that writes a locked key. So no service can forget a lock. */
 export function withLocks(connection: Connection, replica: Replica): Connection {

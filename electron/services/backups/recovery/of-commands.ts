@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Connection } from '../../../cluster/model'
-import type { RestoreEpoch } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
+import type { Connection } from '../../../cluster/etcd/model'
+import type { RestoreEpoch } from '../../../data/keyspace'
+import type { Log } from '../../../platform/logging/log'
 import { changeOf } from '../changes/change'
 import { openChangeJournal } from '../changes/journal'
 import { noting } from '../changes/noting'
-import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './restore-epoch'
 import { gated } from './gate'
+import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './restore-epoch'
 
 /** How long a command's first write waits for tills that are bringing changes back. */
 const waitsAtMostMs = 30_000

@@ -1,6 +1,6 @@
-import { readKeys } from '../../../cluster/read-keys'
-import { claimKey, keyspace, type RestoreEpoch } from '../../../keyspace'
-import { placeAt, rivalsOf } from '../../../replica'
+import { readKeys } from '../../../cluster/etcd/read-keys'
+import { claimKey, keyspace, type RestoreEpoch } from '../../../data/keyspace'
+import { placeAt, rivalsOf } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
 import type { Change } from '../changes/change'
 

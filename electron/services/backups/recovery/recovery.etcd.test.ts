@@ -1,10 +1,17 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { makeKey, newEvent, programAt, serveApi } from '../../../testing/api-venue'
-import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-venue'
-import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
-import { missingAt, startRestoringVenue, untilRecovered } from '../../../testing/restoring-venue'
-import { cash } from '../../../testing/terminal'
+import { makeKey, newEvent, programAt, serveApi } from '../../../tools/testing/api-venue'
+import { closeWith, openShift, sellFor, settlementAt } from '../../../tools/testing/drawer-venue'
+import {
+  booksOf,
+  filesUnder,
+  reserveSeat,
+  sellSeat,
+  shopOrder,
+  step,
+} from '../../../tools/testing/restored-trade'
+import { missingAt, startRestoringVenue, untilRecovered } from '../../../tools/testing/restoring-venue'
+import { cash } from '../../../tools/testing/terminal'
 
 it('brings back every kind of change by itself, so that nothing can happen twice', async () => {
   await using venue = await startRestoringVenue()

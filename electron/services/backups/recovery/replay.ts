@@ -1,9 +1,9 @@
 import { basketEnded } from '#shared/selling/actions'
-import { allUnder } from '../../../cluster/all-under'
-import { limits } from '../../../cluster/connection/limits'
-import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
-import { readKeys } from '../../../cluster/read-keys'
-import { packed, put, remove, unchanged } from '../../../cluster/txn'
+import { allUnder } from '../../../cluster/etcd/all-under'
+import { limits } from '../../../cluster/etcd/connection/limits'
+import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/etcd/model'
+import { readKeys } from '../../../cluster/etcd/read-keys'
+import { packed, put, remove, unchanged } from '../../../cluster/etcd/txn'
 import {
   type AuditRecord,
   keyspace,
@@ -11,7 +11,7 @@ import {
   type RestoreEpoch,
   rememberedForMs,
   restoreEpochKey,
-} from '../../../keyspace'
+} from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
@@ -26,10 +26,10 @@ import {
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
 import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
-import type { Reading } from './restore-epoch'
 import { fenced, RestoreEpochChanged } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
+import type { Reading } from './restore-epoch'
 import { type Verdict, verdictOn } from './verdict'
 
 const { handed, recovered, conflict, audit, claim, stamp } = keyspace

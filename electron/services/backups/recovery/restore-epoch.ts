@@ -1,8 +1,8 @@
 import { v7 } from 'uuid'
-import { limits } from '../../../cluster/connection/limits'
-import type { Connection, Txn } from '../../../cluster/model'
-import { put, remove, unchanged } from '../../../cluster/txn'
-import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../keyspace'
+import { limits } from '../../../cluster/etcd/connection/limits'
+import type { Connection, Txn } from '../../../cluster/etcd/model'
+import { put, remove, unchanged } from '../../../cluster/etcd/txn'
+import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keyspace'
 import { comesBack } from '../changes/change'
 import type { Seen } from '../changes/witness'
 

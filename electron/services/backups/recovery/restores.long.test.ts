@@ -4,13 +4,12 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { detailsOf } from '#shared/events/event-details'
 import { reportNames } from '#shared/reports/reports'
-import { answerOf } from '../../../cli/testing'
-import { removePrefix } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-venue'
-import { smallVenue } from '../../../testing/venue'
-import { admin } from '../../../testing/printing-till'
-import { booksOf, sellSeat, step } from '../../../testing/restored-trade'
+import { removePrefix } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { answerOf } from '../../../tools/testing/cli'
+import { closeWith, openShift, sellFor, settlementAt } from '../../../tools/testing/drawer-venue'
+import { admin } from '../../../tools/testing/printing-till'
+import { booksOf, sellSeat, step } from '../../../tools/testing/restored-trade'
 import {
   dayMs,
   missingAt,
@@ -18,9 +17,10 @@ import {
   type RestoringVenue,
   startRestoringVenue,
   untilRecovered,
-} from '../../../testing/restoring-venue'
-import { cash, inHundreds, newSale, seats } from '../../../testing/terminal'
-import { ticketcdData } from '../../../testing/ticketcd-data'
+} from '../../../tools/testing/restoring-venue'
+import { cash, inHundreds, newSale, seats } from '../../../tools/testing/terminal'
+import { ticketcdData } from '../../../tools/testing/ticketcd-data'
+import { smallVenue } from '../../../tools/testing/venue'
 
 const nothing = { sales: [], conflicts: [] }
 

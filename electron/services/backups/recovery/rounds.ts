@@ -1,13 +1,19 @@
-import { readAllSequences } from '../../../audit/venue-marks'
-import { formatVersions, type RestoreEpoch } from '../../../keyspace'
-import { instantOf } from '../../../terminal/clock'
+import { readAllSequences } from '../../../checks/audit/venue-marks'
+import { formatVersions, type RestoreEpoch } from '../../../data/keyspace'
+import { instantOf } from '../../../platform/clock'
 import { askToCompare } from '../../../terminal/compared-journals'
 import { reaches } from '../../../terminal/format-version'
 import type { ChangeJournal } from '../changes/journal'
 import { laterOf } from '../restoring/lacks'
-import { firstRestoreEpoch, nextRestoreEpoch, owesJournal, type Reading, writeRestoreEpoch } from './restore-epoch'
 import { handIn, lackedBy } from './hand-in'
 import { type ReplayOptions, replay } from './replay'
+import {
+  firstRestoreEpoch,
+  nextRestoreEpoch,
+  owesJournal,
+  type Reading,
+  writeRestoreEpoch,
+} from './restore-epoch'
 
 /** A till that runs shows itself in the restored cluster within this time. */
 const showsItselfMs = 5_000

@@ -1,5 +1,5 @@
-import type { KeyValue } from '../../../cluster/model'
-import { keyspace, type RestoreEpoch } from '../../../keyspace'
+import type { KeyValue } from '../../../cluster/etcd/model'
+import { keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import {
   type Change,
   comesBack,

@@ -1,7 +1,7 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
-import { BackupFailure } from '../../../cluster/backup/failure'
-import type { NodeAgent } from '../../../keeper'
+import { BackupFailure } from '../../../cluster/etcd/backup/failure'
+import type { NodeAgent } from '../../../cluster/node-agent'
 
 /** Restores a backup in a house whose computers are the cluster. This one becomes the main one. @throws BackupFailure */
 export const restoreAt = (

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { AuditRecord } from '../../../keyspace'
+import type { AuditRecord } from '../../../data/keyspace'
 import { laterOf } from './lacks'
 
 it('counts the money of a sale whose record has no posting', () => {

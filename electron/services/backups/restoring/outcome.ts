@@ -1,6 +1,6 @@
 import type { Review } from '#shared/backups/lost-order'
 import type { RestoreProgress } from '#shared/backups/restoring'
-import { lostSalesIn, missingSalesIn, restoreEpochIn, settingOf } from '../../../replica'
+import { lostSalesIn, missingSalesIn, restoreEpochIn, settingOf } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
 
 /**

@@ -1,7 +1,7 @@
 import type { RemovableDrive } from '#shared/backups/stick'
-import { freeBytes } from '../../../files/free-bytes'
-import { platform } from '../../../platform'
-import type { Unknown } from '../../../platform/model'
+import { freeBytes } from '../../../platform/files/free-bytes'
+import { platform } from '../../../platform/os'
+import type { Unknown } from '../../../platform/os/model'
 
 let listing: Promise<RemovableDrive[] | Unknown> | undefined
 

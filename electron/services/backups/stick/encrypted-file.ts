@@ -4,9 +4,9 @@ import { basename, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { encryptedSuffix } from '#shared/backups/stick'
 import { coded } from '#shared/languages/coded'
-import { BackupFailure, fileFailure } from '../../../cluster/backup/failure'
-import { writeWhole } from '../../../files/write-whole'
-import { mkdir } from '../../../platform/file-system'
+import { BackupFailure, fileFailure } from '../../../cluster/etcd/backup/failure'
+import { writeWhole } from '../../../platform/files/write-whole'
+import { mkdir } from '../../../platform/os/file-system'
 import { requireReadable } from '../folder-answers'
 
 /* The files are those of age (age-encryption.org), with the key as the passphrase, so they open without this application too. */

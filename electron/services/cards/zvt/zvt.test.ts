@@ -3,7 +3,11 @@ import { createServer as createWebServer } from 'node:http'
 import { type AddressInfo, createServer, type Server } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { CardStatus, CardTerminalSettings } from '#shared/cards/card-terminal'
-import { deviceId, type FakeCardTerminal, startFakeCardTerminal } from '../../../testing/fake-card-terminal'
+import {
+  deviceId,
+  type FakeCardTerminal,
+  startFakeCardTerminal,
+} from '../../../tools/testing/fake-card-terminal'
 import type { Mark, Task } from '../driver'
 import { zvtDriver } from '.'
 import { commandsFor } from './commands'

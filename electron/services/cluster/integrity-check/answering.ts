@@ -1,8 +1,8 @@
-import type { Connection } from '../../../cluster/model'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
-import { type Replica, takenIn, unloadedUntil } from '../../../replica'
+import type { Connection } from '../../../cluster/etcd/model'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { type Replica, takenIn, unloadedUntil } from '../../../data/replica'
+import type { Log } from '../../../platform/logging/log'
 
 /**
  * Answers every proof with what this terminal shows at the revision of the question. A late answer fails, because the

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import type { IntegrityCheckResult, IntegrityCheckState } from '#shared/cluster/integrity-check-contract'
-import type { FromProver, IntegrityCheckPlan } from '../../../audit/prover'
-import type { Log } from '../../../logging/log'
-import { type OwnProcess, startProcess } from '../../../own-process'
-import { type Told, toldState } from '../../../replica'
+import type { FromProver, IntegrityCheckPlan } from '../../../checks/audit/prover'
+import { type Told, toldState } from '../../../data/replica'
+import type { Log } from '../../../platform/logging/log'
+import { type OwnProcess, startProcess } from '../../../platform/processes'
 import type { Kept } from '../../../terminal/kept'
 
 /** Proves on request that nothing in the cluster was sold twice, lost, or miscounted. */
@@ -60,7 +60,7 @@ export function createIntegrityCheck(options: {
       set({ ...(result && { result }), running: { done: 0, total: 0 } })
       const begun = startProcess<IntegrityCheckPlan, FromProver>({
         script: 'prover',
-        source: join(import.meta.dirname, '../../../audit'),
+        source: join(import.meta.dirname, '../../../checks/audit'),
         log,
         // Ignore messages from a cancelled prover.
         onMessage: message => void (begun === prover && take(message)),

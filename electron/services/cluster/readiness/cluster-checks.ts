@@ -4,9 +4,9 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { spaceLeft } from '#shared/cluster/space-left'
 import { lacksThirdVoter, type VenueComputer } from '#shared/computers/topology'
-import { troubleAt } from '../../../cluster/health/findings'
-import type { Connection } from '../../../cluster/model'
-import type { Clock } from '../../../terminal/clock'
+import { troubleAt } from '../../../cluster/etcd/health/findings'
+import type { Connection } from '../../../cluster/etcd/model'
+import type { Clock } from '../../../platform/clock'
 import type { Checks, Found } from '.'
 
 /** A cashier does not notice a faster confirmation. */

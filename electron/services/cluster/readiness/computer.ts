@@ -1,6 +1,6 @@
 import type { Computer } from '#shared/cluster/readiness-contract'
-import { freeBytes } from '../../../files/free-bytes'
-import { platform } from '../../../platform'
+import { freeBytes } from '../../../platform/files/free-bytes'
+import { platform } from '../../../platform/os'
 import { diskWanted } from './till-checks'
 
 /** Reads this computer's settings. It needs no special rights, and sends nothing over the network. */

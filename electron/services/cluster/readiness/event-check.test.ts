@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { event, ticketType } from '#shared/events/event'
-import { emptyState } from '../../../replica/state'
+import { emptyState } from '../../../data/replica/state'
 import { eventsAhead } from './event-check'
 
 const nowMs = Date.parse('2026-11-20T17:00:00Z')

@@ -1,6 +1,6 @@
 import { localAt } from '#shared/base/local-time'
 import { whyNotOnSale } from '#shared/events/event'
-import { type ReplicaState, venueOf } from '../../../replica'
+import { type ReplicaState, venueOf } from '../../../data/replica'
 import type { Found } from '.'
 
 const dayMs = 24 * 3_600_000

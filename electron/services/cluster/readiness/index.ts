@@ -3,8 +3,8 @@ import {
   type ReadinessFinding,
   readinessChecks,
 } from '#shared/cluster/readiness-contract'
-import type { Log } from '../../../logging/log'
-import { type Clock, instantOf } from '../../../terminal/clock'
+import { type Clock, instantOf } from '../../../platform/clock'
+import type { Log } from '../../../platform/logging/log'
 
 /** What one check found out. */
 export type Found = Pick<ReadinessFinding, 'is' | 'figure' | 'names' | 'state'>

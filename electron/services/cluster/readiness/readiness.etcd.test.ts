@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { ReadinessCheck, ReadinessFinding } from '#shared/cluster/readiness-contract'
-import { put } from '../../../cluster/txn'
-import { startApp } from '../../../testing/app'
-import { startFaultProxy } from '../../../testing/fault-proxy'
-import { promisedMs } from '../../../testing/patience'
-import { admin, type PrintingTill, startPrintingTill } from '../../../testing/printing-till'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { put } from '../../../cluster/etcd/txn'
+import { startApp } from '../../../tools/testing/app'
+import { startFaultProxy } from '../../../tools/testing/fault-proxy'
+import { promisedMs } from '../../../tools/testing/patience'
+import { admin, type PrintingTill, startPrintingTill } from '../../../tools/testing/printing-till'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 let till: PrintingTill
 beforeEach(async () => {

@@ -2,7 +2,7 @@ import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { CardDeviceKind } from '#shared/cards/card-device'
 import type { PrinterView } from '#shared/paper/contract'
 import type { WarehouseState } from '#shared/reports/contract'
-import { freeBytes } from '../../../files/free-bytes'
+import { freeBytes } from '../../../platform/files/free-bytes'
 import type { Checks } from '.'
 
 const gigabyte = 1_000_000_000

@@ -7,7 +7,7 @@ import {
   verify,
 } from 'node:crypto'
 import { packTicket, readTicketCode, type TicketCode, textOf } from '#shared/codes/ticket-code'
-import { type Clock, instantOf, systemClock } from '../../../terminal/clock'
+import { type Clock, instantOf, systemClock } from '../../../platform/clock'
 
 /** A key that a terminal's tickets are signed with, as its permanent record has it. */
 export interface TicketKey {

@@ -3,9 +3,16 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import { startApp } from '../../../testing/app'
-import { admin, doorOf, jobIs, sellSeats, startPrintingTill, until } from '../../../testing/printing-till'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { startApp } from '../../../tools/testing/app'
+import {
+  admin,
+  doorOf,
+  jobIs,
+  sellSeats,
+  startPrintingTill,
+  until,
+} from '../../../tools/testing/printing-till'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 const signIn = { username: admin.username, password: admin.password }
 const reason = 'Stolen from the foyer'

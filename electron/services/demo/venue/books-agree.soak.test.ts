@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { auditKeyspace } from '../../../audit/audit-keyspace'
-import { checkFigures } from '../../../book-keeper'
-import { quietLog as log } from '../../../testing/log'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { auditKeyspace } from '../../../checks/audit/audit-keyspace'
+import { checkFigures } from '../../../checks/report-check'
+import { quietLog as log } from '../../../tools/testing/log'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 import { loadDemo } from '.'
 
 const moments = [

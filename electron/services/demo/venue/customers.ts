@@ -1,8 +1,8 @@
 import { folded } from '#shared/base/folded'
 import { storedAddress } from '#shared/customers/address'
 import { consentSources, type Profile, purposes } from '#shared/customers/profile'
-import type { Entry } from '../../../cluster/bulk'
-import { keyspace } from '../../../keyspace'
+import type { Entry } from '../../../cluster/etcd/bulk'
+import { keyspace } from '../../../data/keyspace'
 import { demoCustomers, demoVenue } from './content'
 import type { Random } from './random'
 

@@ -1,8 +1,8 @@
 import { businessDays, dayText } from '#shared/base/business-day'
 import { listedOrder } from '#shared/door/listed-order'
 import type { Order } from '#shared/orders/order'
-import type { Entry } from '../../../cluster/bulk'
-import { keyspace } from '../../../keyspace'
+import type { Entry } from '../../../cluster/etcd/bulk'
+import { keyspace } from '../../../data/keyspace'
 import { demoVenue, managersTill } from './content'
 import type { Show } from './shows'
 

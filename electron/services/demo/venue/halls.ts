@@ -3,8 +3,8 @@ import { packPlan } from '#shared/halls/packed'
 import { placesOf, seatCountOf } from '#shared/halls/plan'
 import { planFromSections } from '#shared/halls/sections'
 import type { Section } from '#shared/halls/venue'
-import type { Entry } from '../../../cluster/bulk'
-import { keyspace, planKey } from '../../../keyspace'
+import type { Entry } from '../../../cluster/etcd/bulk'
+import { keyspace, planKey } from '../../../data/keyspace'
 import { demoVenue, managersTill } from './content'
 
 /** The plan on which the seated room's performances are sold. */

@@ -1,6 +1,6 @@
 import type { Package } from '#shared/seasons/package'
-import type { Entry } from '../../../cluster/bulk'
-import { keyspace } from '../../../keyspace'
+import type { Entry } from '../../../cluster/etcd/bulk'
+import { keyspace } from '../../../data/keyspace'
 import { demoVenue } from './content'
 
 const eventIds = ['kestrel-singers', 'salt-road-1', 'ferry', 'darragh-quintet', 'harbour-sinfonia']

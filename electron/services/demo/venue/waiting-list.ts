@@ -1,6 +1,6 @@
 import type { Profile } from '#shared/customers/profile'
-import type { Entry } from '../../../cluster/bulk'
-import { keyspace } from '../../../keyspace'
+import type { Entry } from '../../../cluster/etcd/bulk'
+import { keyspace } from '../../../data/keyspace'
 
 /** The evening that is sold out. */
 const eventId = 'declan-roche'

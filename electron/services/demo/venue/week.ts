@@ -1,6 +1,6 @@
 import { discountMinor, type Voucher } from '#shared/codes/discount'
 import type { TicketLine } from '#shared/orders/order'
-import { keyspace } from '../../../keyspace'
+import { keyspace } from '../../../data/keyspace'
 import type { Calendar } from './calendar'
 import { demoVenue, demoWeek, managersTill } from './content'
 import { type Happening, occasionAt } from './office'

@@ -1,7 +1,7 @@
 import type { ListedOrder } from '#shared/door/listed-order'
-import { linesOf } from '../../../files/journal-file'
-import { writeWhole } from '../../../files/write-whole'
-import type { Log } from '../../../logging/log'
+import { linesOf } from '../../../platform/files/journal-file'
+import { writeWhole } from '../../../platform/files/write-whole'
+import type { Log } from '../../../platform/logging/log'
 import type { DoorList, ListedEntry } from '.'
 
 interface Line {

@@ -3,9 +3,9 @@ import type { Passed } from '#shared/door/contract'
 import type { Passage } from '#shared/door/entry'
 import type { ListedOrder } from '#shared/door/listed-order'
 import { isListed } from '#shared/events/event'
-import type { KeyValue } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
-import type { Clock } from '../../../terminal/clock'
+import type { KeyValue } from '../../../cluster/etcd/model'
+import { keyspace } from '../../../data/keyspace'
+import type { Clock } from '../../../platform/clock'
 import { type DoorVenue, noVenue, type Performance } from './venue'
 
 export interface ListedEntry {

@@ -1,7 +1,7 @@
 import { businessDays, usualDayStart } from '#shared/base/business-day'
 import { type Event, isListed } from '#shared/events/event'
-import { keyspace } from '../../../keyspace'
-import { type EventInventory, keptOf, type ReplicaState, venueOf } from '../../../replica'
+import { keyspace } from '../../../data/keyspace'
+import { type EventInventory, keptOf, type ReplicaState, venueOf } from '../../../data/replica'
 import type { TicketKey } from '../../codes'
 
 /** Days are business days, counted from 1970. */

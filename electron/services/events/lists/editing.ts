@@ -9,8 +9,8 @@ import {
   type ListEntry,
   type ListName,
 } from '#shared/events/venue-lists'
-import type { Compare } from '../../../cluster/model'
-import { formatVersions, keyspace, prefixEnd } from '../../../keyspace'
+import type { Compare } from '../../../cluster/etcd/model'
+import { formatVersions, keyspace, prefixEnd } from '../../../data/keyspace'
 import type { Actor } from '../../../terminal/audit-log'
 import { caughtUp } from '../../../terminal/caught-up'
 import { editRecord } from '../../../terminal/edit-record'

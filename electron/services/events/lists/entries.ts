@@ -1,9 +1,9 @@
-import { keyOfEntry, type ListEntry, type ListName } from '#shared/events/venue-lists'
 import type { UsedEntry } from '#shared/events/lists-contract'
+import { keyOfEntry, type ListEntry, type ListName } from '#shared/events/venue-lists'
 import { newIdFor } from '#shared/halls/ids'
-import type { KeyValue } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
-import { placeIn, type ReplicaState, settingOf } from '../../../replica'
+import type { KeyValue } from '../../../cluster/etcd/model'
+import { keyspace } from '../../../data/keyspace'
+import { placeIn, type ReplicaState, settingOf } from '../../../data/replica'
 import { firstNames } from '../../settings'
 import { type KnownEvent, knownEvents, openEvents } from '../known-events'
 

@@ -1,6 +1,6 @@
 import type { NewPrice } from '#shared/events/make-events'
-import type { Compare, Op } from '../../../cluster/model'
-import { put, unchanged } from '../../../cluster/txn'
+import type { Compare, Op } from '../../../cluster/etcd/model'
+import { put, unchanged } from '../../../cluster/etcd/txn'
 import type { Uses } from '../../../terminal/uses'
 import { distinct, entriesOf, listSetting, withEntries } from './entries'
 

@@ -1,4 +1,4 @@
-import { keyspace } from '../../../keyspace'
+import { keyspace } from '../../../data/keyspace'
 import type { Actor, AuditLog } from '../../../terminal/audit-log'
 
 /** Notes in the audit trail who takes all customers' data out of the house. It comes before the data is read. */

@@ -1,5 +1,5 @@
 import type { NewTicketType } from '#shared/events/new-event'
-import { put } from '../../../cluster/txn'
+import { put } from '../../../cluster/etcd/txn'
 import { entriesOf, knownEvents, listSetting, withEntries } from '../../events'
 import type { Held, Parts, Write } from './shelf'
 

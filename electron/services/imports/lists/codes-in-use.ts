@@ -1,6 +1,6 @@
 import { joined } from '#shared/base/folded'
-import type { Connection } from '../../../cluster/model'
-import { keyspace, oldCodePrefix } from '../../../keyspace'
+import type { Connection } from '../../../cluster/etcd/model'
+import { keyspace, oldCodePrefix } from '../../../data/keyspace'
 import { allOrders } from '../../orders'
 
 /** @returns whether a code is that of a gift card, of a voucher, or of an imported ticket or order */

@@ -1,6 +1,6 @@
 import { personKey } from '#shared/customers/surname'
 import type { Entry } from '#shared/imports/entries'
-import type { User } from '../../../keyspace'
+import type { User } from '../../../data/keyspace'
 import { areAlike, wordsOf } from '../../customers'
 
 /* How far the name in a row fits a customer's. */

@@ -2,7 +2,7 @@ import { folded } from '#shared/base/folded'
 import { slugOf } from '#shared/events/event-details'
 import type { Entries } from '#shared/imports/entries'
 import { freeWords, namesFreePrice } from '#shared/imports/free-prices'
-import type { ReplicaState } from '../../../replica'
+import type { ReplicaState } from '../../../data/replica'
 import { singlePriceTypes, termsOf } from '../venue/terms'
 
 const usual = {

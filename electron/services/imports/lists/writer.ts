@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
-import type { Compare } from '../../../cluster/model'
-import { put, unchanged } from '../../../cluster/txn'
-import { keyspace, prefixEnd } from '../../../keyspace'
+import type { Compare } from '../../../cluster/etcd/model'
+import { put, unchanged } from '../../../cluster/etcd/txn'
+import { keyspace, prefixEnd } from '../../../data/keyspace'
 import type { Occasion, Write } from './shelf'
 
 /** A transaction carries 128 compares, and beside 122 of them 732 operations. */

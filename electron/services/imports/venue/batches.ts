@@ -1,5 +1,5 @@
-import type { Compare, Op } from '../../../cluster/model'
-import { prefixEnd } from '../../../keyspace'
+import type { Compare, Op } from '../../../cluster/etcd/model'
+import { prefixEnd } from '../../../data/keyspace'
 
 /** Writes that belong together, such as an order with its claims, and what must hold for them. */
 export interface Unit {

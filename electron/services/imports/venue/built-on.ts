@@ -1,5 +1,5 @@
-import type { KeyValue } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
+import type { KeyValue } from '../../../cluster/etcd/model'
+import { keyspace } from '../../../data/keyspace'
 import { uuidForm } from '../file/ids'
 import type { Run } from './run'
 

@@ -1,5 +1,5 @@
-import { absent, put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
+import { absent, put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
 import { hashPassword, hashQuickly } from '../../users'
 import type { Shop, ShopUser } from '../file/shop'
 import type { Unit } from './batches'

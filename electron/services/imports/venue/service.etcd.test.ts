@@ -1,8 +1,8 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { allUnder } from '../../../cluster/all-under'
-import { keyspace } from '../../../keyspace'
-import { startFoyer } from '../../../testing/foyer'
+import { allUnder } from '../../../cluster/etcd/all-under'
+import { keyspace } from '../../../data/keyspace'
+import { startFoyer } from '../../../tools/testing/foyer'
 
 const file = JSON.stringify({
   'user:ida': { name: 'Ida Varga', email: 'ida@example.org', password: 'a long secret', role: 'user' },

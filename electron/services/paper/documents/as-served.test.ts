@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
-import type { ReplicaState } from '../../../replica'
+import type { ReplicaState } from '../../../data/replica'
 import { asServed } from './as-served'
 
 const state = { staff: new Map([['nora', { name: 'Nora Keane' }]]) } as unknown as ReplicaState

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import type { ReplicaState } from '../../../replica'
+import type { ReplicaState } from '../../../data/replica'
 
 /**
  * The order with the person who took the payment that dates its receipt as its seller: the one that settled it, or else its last

@@ -11,8 +11,8 @@ import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
 import { inListOrder, seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
-import { issuerOf, type PaperVenue } from './venue'
 import { whereabouts } from './places'
+import { issuerOf, type PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** A line with a sum at its end. */

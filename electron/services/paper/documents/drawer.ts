@@ -1,8 +1,8 @@
 import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
 import { catalogues } from '#shared/languages/all'
-import type { Replica } from '../../../replica'
-import { issuerOf, type PaperVenue, paperVenue } from './venue'
+import type { Replica } from '../../../data/replica'
 import { type Signatures, zSignature } from './signatures'
+import { issuerOf, type PaperVenue, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** A paper of the drawer under the house's name. */

@@ -4,8 +4,8 @@ import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { GiftPaper } from './gift'
-import type { PaperVenue } from './venue'
 import { whereabouts } from './places'
+import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** The slip on top of an envelope's tickets. Its code opens the order. It has no note: the guest takes it home. */

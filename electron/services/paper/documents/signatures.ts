@@ -2,7 +2,7 @@ import type { PaperLine } from '#shared/drawers/paper/index'
 import type { Closing } from '#shared/drawers/report'
 import type { Order } from '#shared/orders/order'
 import { type Signature, signedName } from '#shared/signing/signing'
-import { ClusterFailure } from '../../../cluster/model'
+import { ClusterFailure } from '../../../cluster/etcd/model'
 import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 

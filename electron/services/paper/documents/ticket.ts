@@ -7,8 +7,8 @@ import { seatOf } from '#shared/halls/place-label'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order, TicketLine } from '#shared/orders/order'
 import type { Signer } from '../../codes'
-import type { PaperVenue } from './venue'
 import { whereabouts } from './places'
+import type { PaperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** The text of one ticket. The roll and the PDF each have their own layout. */

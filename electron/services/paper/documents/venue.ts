@@ -1,8 +1,8 @@
-import { allEnglish, languageFor, type VenueLanguages } from '#shared/base/venue-languages'
 import type { Language } from '#shared/base/language'
 import { venueAddress } from '#shared/base/postal-address'
+import { allEnglish, languageFor, type VenueLanguages } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
-import { placeIn, type ReplicaState, settingOf, venueOf } from '../../../replica'
+import { placeIn, type ReplicaState, settingOf, venueOf } from '../../../data/replica'
 
 /** The house's details, printed on every paper. */
 export interface PaperVenue {

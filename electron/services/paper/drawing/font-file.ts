@@ -1,5 +1,5 @@
 import type { FileHandle } from 'node:fs/promises'
-import { open } from '../../../platform/file-system'
+import { open } from '../../../platform/os/file-system'
 
 /** What a font's file says about the font. Source: the OpenType specification, tables `OS/2` and `cmap`. */
 export interface FontFile {

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
 import type { GlobalFonts } from '@napi-rs/canvas'
-import { readFile } from '../../../platform/file-system'
+import { readFile } from '../../../platform/os/file-system'
 
 const resolve = createRequire(import.meta.url).resolve
 const inter = ['latin', 'latin-ext', 'greek', 'greek-ext', 'cyrillic', 'cyrillic-ext', 'vietnamese']

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
-import { platform } from '../../../platform'
+import { platform } from '../../../platform/os'
 import { type FontFile, mayHave, readFontFile } from './font-file'
 
 /** Where this system keeps its fonts, and its user's. */

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { DirectAddress } from '#shared/paper/printer'
-import { platform } from '../../../platform'
+import { platform } from '../../../platform/os'
 
 /** An open connection to a printer. */
 export interface Line {

@@ -1,4 +1,4 @@
-import type { Queue, QueuedJob } from '../../../platform/model'
+import type { Queue, QueuedJob } from '../../../platform/os/model'
 
 /** Pages of one size, in the two forms that systems take. */
 export interface SystemDocument {

@@ -8,7 +8,7 @@ import {
   settingsFor,
   startPrintingTill,
   until,
-} from '../../../testing/printing-till'
+} from '../../../tools/testing/printing-till'
 
 const systemPrinter = {
   tickets: { name: 'Lemur', paper: { kind: 'stock', widthMm: 50.8, heightMm: 139.7 } },

@@ -1,5 +1,5 @@
 import type { InstalledPrinter } from '#shared/paper/system-printer'
-import type { Log } from '../../../logging/log'
+import type { Log } from '../../../platform/logging/log'
 import type { Outlet, Piece } from '../printable'
 import { PrinterFailure } from '../printer'
 import { documentOf } from './document'

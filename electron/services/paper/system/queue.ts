@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Log } from '../../../logging/log'
-import type { JobState, Queue, QueuedJob, Unknown } from '../../../platform/model'
+import type { Log } from '../../../platform/logging/log'
+import type { JobState, Queue, QueuedJob, Unknown } from '../../../platform/os/model'
 import type { PrintHooks } from '../printable'
 import { PrinterFailure } from '../printer'
 import type { Delay } from '../printer/print'

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { startCups, withoutCups } from '../../../testing/cups'
-import { sellSeats, startPrintingTill, until } from '../../../testing/printing-till'
+import { startCups, withoutCups } from '../../../tools/testing/cups'
+import { sellSeats, startPrintingTill, until } from '../../../tools/testing/printing-till'
 import {
   jobWith,
   openDrawer,
@@ -9,7 +9,7 @@ import {
   pulse,
   receiptOverNetwork,
   seatsIn,
-} from '../../../testing/raw-printing'
+} from '../../../tools/testing/raw-printing'
 
 const queue = { kind: 'queue', name: 'Roll' } as const
 

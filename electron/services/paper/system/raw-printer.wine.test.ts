@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { rm, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { startCups } from '../../../testing/cups'
+import { startCups } from '../../../tools/testing/cups'
 import {
   jobWith,
   openDrawer,
@@ -11,9 +11,9 @@ import {
   pulse,
   receiptOverNetwork,
   seatsIn,
-} from '../../../testing/raw-printing'
-import { openSerialPort } from '../../../testing/serial-port'
-import { describeOnWindows, startTill } from '../../../testing/wine'
+} from '../../../tools/testing/raw-printing'
+import { openSerialPort } from '../../../tools/testing/serial-port'
+import { describeOnWindows, startTill } from '../../../tools/testing/wine'
 
 const queue = { kind: 'queue', name: 'Roll' } as const
 /** Wine keeps a queue's state here, and does not take it from CUPS. */
@@ -54,7 +54,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
     expect(copy).toEqual(receipt)
 
     // Wine prints to a share of its own computer, but reports no state for it, without which a till sends nothing.
-    const toShare = join(import.meta.dirname, '../../../testing/wine/print-to-share.ts')
+    const toShare = join(import.meta.dirname, '../../../tools/testing/wine/print-to-share.ts')
     await windows.run(await windows.script(toShare, 'Roll', receipt.toString('hex')))
     expect(await next(1)).toEqual([receipt])
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { refusedWith } from '../../../testing/refused'
-import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { refusedWith } from '../../../tools/testing/refused'
+import { cash, held, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const { eventId, hall } = smallVenue
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { openSmallVenue } from '../../../testing/venue'
-import { newSale, seats, startTerminal } from '../../../testing/terminal'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { newSale, seats, startTerminal } from '../../../tools/testing/terminal'
+import { openSmallVenue } from '../../../tools/testing/venue'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 it('holds on another lease when the one for new baskets is over', async () => {
   const cluster = await workerCluster()

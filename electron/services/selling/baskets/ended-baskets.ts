@@ -1,7 +1,7 @@
 import { keepNewest } from '#shared/base/keep-newest'
 import { Refusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
-import type { BasketEndDetail, Replica } from '../../../replica'
+import type { BasketEndDetail, Replica } from '../../../data/replica'
 import { holdExpired } from '../places/conflicts'
 
 /** `gone`: the basket disappeared, and this terminal did not end it. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { keyspace } from '../../../keyspace'
-import { openSmallVenue, smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { refusedWith } from '../../../testing/refused'
-import { soaking } from '../../../testing/seed'
-import { cash, inHundreds, newSale, type TestTerminal } from '../../../testing/terminal'
+import { keyspace } from '../../../data/keyspace'
+import { refusedWith } from '../../../tools/testing/refused'
+import { soaking } from '../../../tools/testing/seed'
+import { cash, inHundreds, newSale, type TestTerminal } from '../../../tools/testing/terminal'
+import { openSmallVenue, smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const { floor } = smallVenue
 

@@ -1,5 +1,5 @@
 import { bulkhead, ConstantBackoff, handleWhen, retry } from 'cockatiel'
-import { ClusterFailure } from '../../../cluster/model'
+import { ClusterFailure } from '../../../cluster/etcd/model'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 

@@ -1,4 +1,4 @@
-import type { Log } from '../../../logging/log'
+import type { Log } from '../../../platform/logging/log'
 import { type AsideFeed, createAsideFeed } from './aside-feed'
 import { createExtending, type Extending } from './extending'
 import { takeLeftovers } from './leftovers'

@@ -1,6 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
-import type { Txn } from '../../../cluster/model'
-import { keyspace, type StoredBasket } from '../../../keyspace'
+import type { Txn } from '../../../cluster/etcd/model'
+import { keyspace, type StoredBasket } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'

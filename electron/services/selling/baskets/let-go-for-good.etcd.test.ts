@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { ClusterFailure, type Connection, type Txn } from '../../../cluster/model'
-import { openSmallVenue } from '../../../testing/venue'
-import { eventually } from '../../../testing/patience'
-import { newSale, seats, startTerminal } from '../../../testing/terminal'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { ClusterFailure, type Connection, type Txn } from '../../../cluster/etcd/model'
+import { eventually } from '../../../tools/testing/patience'
+import { newSale, seats, startTerminal } from '../../../tools/testing/terminal'
+import { openSmallVenue } from '../../../tools/testing/venue'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 /** A terminal with slow revocations, and with a copy of one opening still in flight. */
 async function withLateOpening(basketId: string, losing: { revocations: number }) {

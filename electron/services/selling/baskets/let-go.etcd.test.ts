@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { Connection, Txn } from '../../../cluster/model'
-import { keyspace, slotPart } from '../../../keyspace'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, held, newSale, type TestTerminal } from '../../../testing/terminal'
+import type { Connection, Txn } from '../../../cluster/etcd/model'
+import { keyspace, slotPart } from '../../../data/keyspace'
+import { cash, held, newSale, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 import { freeStep } from './relocation-transactions'
 
 const { eventId, hall } = smallVenue

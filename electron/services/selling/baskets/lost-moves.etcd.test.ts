@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import { ClusterFailure } from '../../../cluster/model'
-import type { FaultProxy } from '../../../testing/fault-proxy'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { ClusterFailure } from '../../../cluster/etcd/model'
+import type { FaultProxy } from '../../../tools/testing/fault-proxy'
+import { cash, held, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 

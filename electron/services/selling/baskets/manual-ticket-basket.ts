@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
-import { keyspace } from '../../../keyspace'
-import { type Clock, instantOf } from '../../../terminal/clock'
+import { keyspace } from '../../../data/keyspace'
+import { type Clock, instantOf } from '../../../platform/clock'
 import type { Seller } from '../seller'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBasket } from './open-basket'

@@ -1,8 +1,8 @@
 import type { Refusal } from '#shared/contract/refusals'
 import type { Basket } from '#shared/selling/contract'
-import type { KeyValue, Txn, TxnResult } from '../../../cluster/model'
-import type { StoredBasket } from '../../../keyspace'
-import type { BasketEndDetail } from '../../../replica'
+import type { KeyValue, Txn, TxnResult } from '../../../cluster/etcd/model'
+import type { StoredBasket } from '../../../data/keyspace'
+import type { BasketEndDetail } from '../../../data/replica'
 import type { EndReason } from './ended-baskets'
 
 /** A basket as this terminal knows it. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
-import { openSmallVenue, smallVenue } from '../../../testing/venue'
-import { newSale, seats, startTerminal } from '../../../testing/terminal'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
+import { newSale, seats, startTerminal } from '../../../tools/testing/terminal'
+import { openSmallVenue, smallVenue } from '../../../tools/testing/venue'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 it('shows a basket that was opened without an answer and changed by a supervisor before it was asked again', async () => {
   const cluster = await workerCluster()

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
-import type { Replica } from '../../../replica'
+import type { Replica } from '../../../data/replica'
 import { holdLimits } from '../../settings'
 import type { Seller } from '../seller'
 import { oneMore } from './extending'

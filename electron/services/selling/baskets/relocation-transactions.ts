@@ -1,8 +1,8 @@
 import type { Place } from '#shared/orders/order'
-import type { Op } from '../../../cluster/model'
-import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
-import { claimKey, claimTextsOf, formatVersions, keyspace, type StoredBasket } from '../../../keyspace'
-import { type Replica, venueFormatVersion } from '../../../replica'
+import type { Op } from '../../../cluster/etcd/model'
+import { absent, get, put, remove, unchanged } from '../../../cluster/etcd/txn'
+import { claimKey, claimTextsOf, formatVersions, keyspace, type StoredBasket } from '../../../data/keyspace'
+import { type Replica, venueFormatVersion } from '../../../data/replica'
 import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /** A step on a basket without its audit record, which `administer` puts beside it in the same transaction. */

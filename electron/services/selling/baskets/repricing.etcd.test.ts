@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { keyspace } from '../../../data/keyspace'
+import { cash, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 import type { Approved } from '../seller'
 
 const { eventId, hall } = smallVenue

@@ -1,9 +1,9 @@
 import type { TicketType } from '#shared/events/event'
 import type { Place } from '#shared/orders/order'
-import type { Compare, Txn } from '../../../cluster/model'
-import { get, packed, put, remove, unchanged } from '../../../cluster/txn'
-import { claimKey, keyspace, type StoredBasket } from '../../../keyspace'
-import type { Versioned } from '../../../replica'
+import type { Compare, Txn } from '../../../cluster/etcd/model'
+import { get, packed, put, remove, unchanged } from '../../../cluster/etcd/txn'
+import { claimKey, keyspace, type StoredBasket } from '../../../data/keyspace'
+import type { Versioned } from '../../../data/replica'
 
 /*
  * The transactions of a basket, as values. Each compares the owner of every claim it touches and writes or deletes that

@@ -1,4 +1,4 @@
-import type { StoredBasket } from '../../../keyspace'
+import type { StoredBasket } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 
 /**

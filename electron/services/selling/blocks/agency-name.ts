@@ -1,7 +1,7 @@
 import { joined } from '#shared/base/folded'
 import type { BlockWhy } from '#shared/selling/block'
-import { keyspace } from '../../../keyspace'
-import { keptOf, type ReplicaState } from '../../../replica'
+import { keyspace } from '../../../data/keyspace'
+import { keptOf, type ReplicaState } from '../../../data/replica'
 
 /** A quota's holder as the house has spelled it before, so that capitals and spaces do not make one agency two. */
 export function holderSpelled(state: ReplicaState, { kind, holder }: Pick<BlockWhy, 'kind' | 'holder'>) {

@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
-import { get, put, remove, unchanged } from '../../../cluster/txn'
-import { claimKey, keyspace, lentKey } from '../../../keyspace'
+import { get, put, remove, unchanged } from '../../../cluster/etcd/txn'
+import { claimKey, keyspace, lentKey } from '../../../data/keyspace'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import type { OpenBaskets } from '../baskets/open-basket'

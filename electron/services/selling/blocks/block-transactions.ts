@@ -1,8 +1,8 @@
 import type { Area, TicketType } from '#shared/events/event'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { rangesOf, type SlotRange, slotsOf } from '#shared/selling/block'
-import type { Compare, KeyValue } from '../../../cluster/model'
-import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
+import type { Compare, KeyValue } from '../../../cluster/etcd/model'
+import { absent, get, put, remove, unchanged } from '../../../cluster/etcd/txn'
 import {
   type Claim,
   claimKey,
@@ -11,8 +11,8 @@ import {
   lentKey,
   prefixEnd,
   type StoredBasket,
-} from '../../../keyspace'
-import type { NeededFree, Versioned } from '../../../replica'
+} from '../../../data/keyspace'
+import type { NeededFree, Versioned } from '../../../data/replica'
 import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /*

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { ClusterFailure } from '../../../cluster/model'
-import { put, writesIn } from '../../../cluster/txn'
-import { keyspace, slotPart } from '../../../keyspace'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { refusedWith } from '../../../testing/refused'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { ClusterFailure } from '../../../cluster/etcd/model'
+import { put, writesIn } from '../../../cluster/etcd/txn'
+import { keyspace, slotPart } from '../../../data/keyspace'
+import { refusedWith } from '../../../tools/testing/refused'
+import { cash, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const { eventId, hall } = smallVenue
 const by = { username: 'ines', name: 'Ines Calder' }

@@ -1,7 +1,7 @@
 import type { ActionName } from '#shared/contract/actions'
 import type { Place } from '#shared/orders/order'
 import { rangesOf } from '#shared/selling/block'
-import { keyspace } from '../../../keyspace'
+import { keyspace } from '../../../data/keyspace'
 
 /** The audit record of a step on blocks. */
 export function entry<Name extends ActionName, More>(

@@ -1,10 +1,10 @@
 import { Refusal } from '#shared/contract/refusals'
 import { endOf } from '#shared/house-seats/rules'
 import { type BlockTerms, whyOf } from '#shared/selling/block'
-import { holdRulesOf } from '../../../replica'
+import { holdRulesOf } from '../../../data/replica'
 import type { Actor } from '../../../terminal/audit-log'
-import { venueClockMs } from '../../../terminal/venue-clock'
 import type { Uses } from '../../../terminal/uses'
+import { venueClockMs } from '../../../terminal/venue-clock'
 import { holderSpelled } from './agency-name'
 import type { Block } from './block-transactions'
 

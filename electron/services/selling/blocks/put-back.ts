@@ -1,7 +1,7 @@
-import type { Op } from '../../../cluster/model'
-import { absent, nested, put, remove, unchanged } from '../../../cluster/txn'
-import { keyspace, lentKey } from '../../../keyspace'
-import { placeAt, type ReplicaState } from '../../../replica'
+import type { Op } from '../../../cluster/etcd/model'
+import { absent, nested, put, remove, unchanged } from '../../../cluster/etcd/txn'
+import { keyspace, lentKey } from '../../../data/keyspace'
+import { placeAt, type ReplicaState } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
 
 const placesAtOnce = 100

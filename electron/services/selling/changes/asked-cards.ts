@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import type { Sequences } from '../../../keyspace'
+import type { Sequences } from '../../../data/keyspace'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 import { paymentsOf } from './tenders'

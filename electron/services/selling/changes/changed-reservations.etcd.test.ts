@@ -4,11 +4,11 @@ import type { TerminalClient } from '#shared/contract/index'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
-import { checkFigures } from '../../../book-keeper'
-import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-venue'
-import { smallVenue } from '../../../testing/venue'
-import { quietLog } from '../../../testing/log'
-import { cash } from '../../../testing/terminal'
+import { checkFigures } from '../../../checks/report-check'
+import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../tools/testing/goods-venue'
+import { quietLog } from '../../../tools/testing/log'
+import { cash } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const at = (...slots: number[]) =>

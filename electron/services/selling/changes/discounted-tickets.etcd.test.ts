@@ -2,12 +2,12 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { capturedMinor, paidPricesMinor, returnedMinor } from '#shared/orders/order-rules'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { hallTicket, openHall } from '../../../testing/hall'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { hallTicket, openHall } from '../../../tools/testing/hall'
+import { cash, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 /*
  * Money of tickets that were made cheaper, given back and exchanged, in a house with a fee of 1.50 a ticket and 23 % of

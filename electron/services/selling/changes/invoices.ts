@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { Connection } from '../../../cluster/model'
+import type { Connection } from '../../../cluster/etcd/model'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
 import { requireStatus } from './refunds'

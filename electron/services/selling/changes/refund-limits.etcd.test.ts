@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { capturedMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { cash, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const { eventId, hall } = smallVenue
 const to = { method: 'cash' as const }

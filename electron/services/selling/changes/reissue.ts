@@ -4,7 +4,7 @@ import { coded } from '#shared/languages/coded'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { onSameCard } from '#shared/seasons/card'
-import { claimKey } from '../../../keyspace'
+import { claimKey } from '../../../data/keyspace'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 

@@ -2,9 +2,9 @@ import type { Action, OrderActionName } from '#shared/contract/actions'
 import type { Refusal } from '#shared/contract/refusals'
 import type { Order, OrderStep, Payment } from '#shared/orders/order'
 import type { StepName } from '#shared/users/approvals'
-import type { KeyValue, Op } from '../../../cluster/model'
-import { put, remove } from '../../../cluster/txn'
-import { claimsOf, keyspace, purchasesOf } from '../../../keyspace'
+import type { KeyValue, Op } from '../../../cluster/etcd/model'
+import { put, remove } from '../../../cluster/etcd/txn'
+import { claimsOf, keyspace, purchasesOf } from '../../../data/keyspace'
 
 /** The result of a step on an order. The claims and the buyer's index follow from the order; see `opsOf`. */
 export type StepPlan = Action<StepName & OrderActionName> & {

@@ -2,9 +2,9 @@ import { discountMinor, type Voucher, whyNotUsable } from '#shared/codes/discoun
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
-import type { Connection, KeyValue } from '../../../cluster/model'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
+import type { Connection, KeyValue } from '../../../cluster/etcd/model'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
 import { storedCode } from '../../codes'
 import type { Other } from './step-plan'
 

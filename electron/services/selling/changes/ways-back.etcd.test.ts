@@ -3,10 +3,10 @@ import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
-import { checkFigures } from '../../../book-keeper'
-import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../testing/goods-venue'
-import { quietLog } from '../../../testing/log'
-import { newSale, seats } from '../../../testing/terminal'
+import { checkFigures } from '../../../checks/report-check'
+import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../tools/testing/goods-venue'
+import { quietLog } from '../../../tools/testing/log'
+import { newSale, seats } from '../../../tools/testing/terminal'
 
 it('refunds a split of five parts in three steps, each part the way it came', async () => {
   await using venue = await startGoodsVenue()

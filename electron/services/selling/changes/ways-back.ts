@@ -1,6 +1,6 @@
 import type { Order, Place, Refund } from '#shared/orders/order'
 import { waysOwed } from '#shared/orders/way-back'
-import type { Connection } from '../../../cluster/model'
+import type { Connection } from '../../../cluster/etcd/model'
 import type { Seller } from '../seller'
 import { creditOf, moneyBack } from './refunds'
 import type { Other, StepNumbers } from './step-plan'

@@ -4,12 +4,12 @@ import { assert, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { detailsOf } from '#shared/events/event-details'
 import type { Till } from '#shared/selling/contract'
-import type { Txn } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
-import type { TestCluster } from '../../../testing/cluster'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import type { Txn } from '../../../cluster/etcd/model'
+import { keyspace } from '../../../data/keyspace'
+import type { TestCluster } from '../../../tools/testing/cluster'
+import { cash, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 /*
  * A terminal dies while a sale, or a step on an order, is on its way to the cluster. The cashier learns the outcome

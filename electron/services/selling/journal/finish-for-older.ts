@@ -1,7 +1,7 @@
-import type { Connection } from '../../../cluster/model'
-import { packed } from '../../../cluster/txn'
-import { keyspace, type StoredLostSale } from '../../../keyspace'
-import type { Replica } from '../../../replica'
+import type { Connection } from '../../../cluster/etcd/model'
+import { packed } from '../../../cluster/etcd/txn'
+import { keyspace, type StoredLostSale } from '../../../data/keyspace'
+import type { Replica } from '../../../data/replica'
 import { freeingTxn, keepingTxn } from '../lost-places'
 
 /**

@@ -1,9 +1,8 @@
 import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import { cutTornLine, linesOf, openJournalFile } from '../../../files/journal-file'
-import type { Log } from '../../../logging/log'
+import { cutTornLine, linesOf, openJournalFile } from '../../../platform/files/journal-file'
+import type { Log } from '../../../platform/logging/log'
 import type { LastNumbers, TrailMark } from '../../../terminal/audit-log'
-import { movesCash } from './sale-summaries'
 import {
   type Begun,
   type BegunStep,
@@ -14,6 +13,7 @@ import {
   type Untold,
 } from './journal-memory'
 import { startOfRecentPart } from './recent-part'
+import { movesCash } from './sale-summaries'
 
 /** The journal's file in the terminal's data folder. */
 export const journalName = 'journal.ndjson'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
-import { quietLog } from '../../../testing/log'
+import { quietLog } from '../../../tools/testing/log'
 import { doneIn, openJournal } from './index'
 import { rememberedSales } from './journal-memory'
 

@@ -2,8 +2,8 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { orderStates } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
-import type { Connection } from '../../../cluster/model'
-import { keyspace, type StoredLostSale } from '../../../keyspace'
+import type { Connection } from '../../../cluster/etcd/model'
+import { keyspace, type StoredLostSale } from '../../../data/keyspace'
 import { type Done, doneIn } from './index'
 
 /** How many orders are read at a time. */

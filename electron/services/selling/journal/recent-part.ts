@@ -1,4 +1,4 @@
-import { linesBackwards } from '../../../files/lines-backwards'
+import { linesBackwards } from '../../../platform/files/lines-backwards'
 import { type Line, rememberedSales } from './journal-memory'
 
 function isOf(bytes: Buffer, t: Line['t']): boolean {

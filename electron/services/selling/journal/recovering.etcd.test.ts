@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import type { TestCluster } from '../../../testing/cluster'
-import { openSmallVenue } from '../../../testing/venue'
-import { cash, newSale, seats, startTerminal } from '../../../testing/terminal'
-import { workerCluster } from '../../../testing/worker-cluster'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import type { TestCluster } from '../../../tools/testing/cluster'
+import { cash, newSale, seats, startTerminal } from '../../../tools/testing/terminal'
+import { openSmallVenue } from '../../../tools/testing/venue'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 let cluster: TestCluster
 let dataDir: string

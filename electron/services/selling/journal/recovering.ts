@@ -1,9 +1,9 @@
 import { isRefusal } from '#shared/contract/refusals'
-import type { Connection } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
+import type { Connection } from '../../../cluster/etcd/model'
+import { keyspace } from '../../../data/keyspace'
+import { type Clock, instantOf } from '../../../platform/clock'
+import type { Log } from '../../../platform/logging/log'
 import type { AuditLog } from '../../../terminal/audit-log'
-import { type Clock, instantOf } from '../../../terminal/clock'
 import type { Journal } from '.'
 import type { Begun } from './journal-memory'
 

@@ -20,7 +20,7 @@ import {
   type ReplicaState,
   stagesOf,
   stateOf,
-} from '../../../replica'
+} from '../../../data/replica'
 
 /** The first choice is drawn from at most this many groups. */
 const widestSpread = 64

@@ -9,7 +9,7 @@ import type { Wanted } from '#shared/selling/contract'
 import { largestGroup } from '#shared/selling/group'
 import { slotState } from '#shared/selling/occupancy'
 import { isComp } from '#shared/users/approvals'
-import { keyspace } from '../../../keyspace'
+import { keyspace } from '../../../data/keyspace'
 import {
   type AreaState,
   type EventInventory,
@@ -22,7 +22,7 @@ import {
   type Versioned,
   venueCharges,
   venueOf,
-} from '../../../replica'
+} from '../../../data/replica'
 import { freeToAll } from '../../settings'
 import { bestPlaces } from './best'
 import { requireNotLent } from './conflicts'

@@ -1,7 +1,7 @@
 import type { Place } from '#shared/orders/order'
-import type { Connection, KeyValue } from '../../../cluster/model'
-import { readKeys } from '../../../cluster/read-keys'
-import { claimKey, keyspace } from '../../../keyspace'
+import type { Connection, KeyValue } from '../../../cluster/etcd/model'
+import { readKeys } from '../../../cluster/etcd/read-keys'
+import { claimKey, keyspace } from '../../../data/keyspace'
 import type { Block } from '../blocks/block-transactions'
 
 /** The claims on `places` as they are now; undefined where there is none. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { at, grid, movingVenue, refund, sell, withoutRows } from '../../../testing/moving-venue'
+import { at, grid, movingVenue, refund, sell, withoutRows } from '../../../tools/testing/moving-venue'
 import { holdExpired } from './conflicts'
 
 const { open, orderOf } = movingVenue()

@@ -2,10 +2,10 @@ import { Refusal, type TakenPlace } from '#shared/contract/refusals'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { slotState } from '#shared/selling/occupancy'
-import type { KeyValue, OpResult } from '../../../cluster/model'
-import { flattened } from '../../../cluster/txn'
-import { claimKey, keyspace } from '../../../keyspace'
-import { type NeededFree, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../replica'
+import type { KeyValue, OpResult } from '../../../cluster/etcd/model'
+import { flattened } from '../../../cluster/etcd/txn'
+import { claimKey, keyspace } from '../../../data/keyspace'
+import { type NeededFree, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../data/replica'
 
 /** What a refused transaction read back, one entry for each key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { TestCluster } from '../../../testing/cluster'
-import { openSmallVenue, smallVenue } from '../../../testing/venue'
-import { cash, newSale, standing, startTerminal } from '../../../testing/terminal'
-import { workerCluster } from '../../../testing/worker-cluster'
+import type { TestCluster } from '../../../tools/testing/cluster'
+import { cash, newSale, standing, startTerminal } from '../../../tools/testing/terminal'
+import { openSmallVenue, smallVenue } from '../../../tools/testing/venue'
+import { workerCluster } from '../../../tools/testing/worker-cluster'
 
 const { floor } = smallVenue
 const lateMs = 150

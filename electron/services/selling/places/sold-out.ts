@@ -1,10 +1,10 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Place } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
-import type { Connection } from '../../../cluster/model'
-import { claimKey, keyspace } from '../../../keyspace'
-import { placeAt, type Replica } from '../../../replica'
-import type { Clock } from '../../../terminal/clock'
+import type { Connection } from '../../../cluster/etcd/model'
+import { claimKey, keyspace } from '../../../data/keyspace'
+import { placeAt, type Replica } from '../../../data/replica'
+import type { Clock } from '../../../platform/clock'
 import type { Uses } from '../../../terminal/uses'
 
 /** How long the replica gets to catch up with the cluster's count. */

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { TicketLine } from '#shared/orders/order'
-import type { Compare } from '../../../cluster/model'
-import { fits, present, put, remove } from '../../../cluster/txn'
-import { claimKey } from '../../../keyspace'
+import type { Compare } from '../../../cluster/etcd/model'
+import { fits, present, put, remove } from '../../../cluster/etcd/txn'
+import { claimKey } from '../../../data/keyspace'
 import { oneOf } from './best-transaction'
 
 const seat = (slot: number) => ({ eventId: 'e', areaId: 'a', slot }) as TicketLine

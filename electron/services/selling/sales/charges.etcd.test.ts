@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { put } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { cash, newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
+import { put } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { cash, newSale, seats, standing, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 /*
  * A house that puts a fee on every ticket, and whose prices have a tax in them: 1.50 a ticket, and 23 %.

@@ -4,9 +4,9 @@ import type { WantedPiece } from '#shared/codes/goods-contract'
 import type { TerminalClient } from '#shared/contract/index'
 import { goodsMinor, openCard } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
-import { keyspace, releaseFormatVersion, versionOf } from '../../../keyspace'
+import { keyspace, releaseFormatVersion, versionOf } from '../../../data/keyspace'
 import { readFormatVersion } from '../../../terminal/format-version'
-import { closeWith, drawersWhen, openShift, sellFor } from '../../../testing/drawer-venue'
+import { closeWith, drawersWhen, openShift, sellFor } from '../../../tools/testing/drawer-venue'
 import {
   aGift,
   aProgramme,
@@ -14,9 +14,9 @@ import {
   programme,
   startGoodsVenue,
   stepOn,
-} from '../../../testing/goods-venue'
-import { enrolOlderTill } from '../../../testing/older-till'
-import { cash } from '../../../testing/terminal'
+} from '../../../tools/testing/goods-venue'
+import { enrolOlderTill } from '../../../tools/testing/older-till'
+import { cash } from '../../../tools/testing/terminal'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const to = { method: 'cash' } as const

@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import { keyspace } from '../../../keyspace'
+import { keyspace } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 
 /** Orders that wait for the final answer of this terminal's card device. */

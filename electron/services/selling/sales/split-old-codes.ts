@@ -2,9 +2,9 @@ import { isOfParty } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Op } from '../../../cluster/model'
-import { put, remove } from '../../../cluster/txn'
-import { keyspace, oldCodePrefix } from '../../../keyspace'
+import type { Op } from '../../../cluster/etcd/model'
+import { put, remove } from '../../../cluster/etcd/txn'
+import { keyspace, oldCodePrefix } from '../../../data/keyspace'
 
 /** A party's one barcode stays with those who have yet to pay. The others get tickets of the house. */
 function withPartyCodesKept(

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import { put, remove } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { systemClock } from '../../../terminal/clock'
+import { put, remove } from '../../../cluster/etcd/txn'
+import { keyspace } from '../../../data/keyspace'
+import { systemClock } from '../../../platform/clock'
 import { slowestClockMs } from '../../../terminal/venue-clock'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
+import { newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const { eventId, hall } = smallVenue
 const by = { username: 'ines' }

@@ -2,11 +2,11 @@ import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Released, Wanted } from '#shared/selling/contract'
-import { systemClock } from '../../../terminal/clock'
-import { buyingAt, newCustomerAt } from '../../../testing/buying'
-import { smallVenue } from '../../../testing/venue'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
+import { systemClock } from '../../../platform/clock'
+import { buyingAt, newCustomerAt } from '../../../tools/testing/buying'
+import { newSale, seats, standing, type TestTerminal } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const hourMs = 3_600_000
 const venue = venueForEachTest({ floor: 6 })

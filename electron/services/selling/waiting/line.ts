@@ -1,7 +1,7 @@
 import type { Event } from '#shared/events/event'
 import { doorsMs } from '#shared/waiting/times'
-import { keyspace, type WaitingListEntry } from '../../../keyspace'
-import { keptOf, type ReplicaState } from '../../../replica'
+import { keyspace, type WaitingListEntry } from '../../../data/keyspace'
+import { keptOf, type ReplicaState } from '../../../data/replica'
 
 /** All wishes for an event, the first in line first. */
 export const waitingListAt = (state: ReplicaState, eventId: string): WaitingListEntry[] =>

@@ -5,8 +5,8 @@ import { json } from 'node:stream/consumers'
 import { connect } from 'node:tls'
 import { Refusal } from '#shared/contract/refusals'
 import { type Invitation, readCode } from '#shared/tills/invitation-code'
-import type { ClusterAccess } from '../../../cluster/access/model'
-import { type ArrivalRequest, arrivalAnswer } from '../../../cluster/gateway/arrival'
+import type { ClusterAccess } from '../../../cluster/etcd/access/model'
+import { type ArrivalRequest, arrivalAnswer } from '../../../cluster/etcd/gateway/arrival'
 import { newKeys } from './keys'
 
 const answersWithinMs = 5_000

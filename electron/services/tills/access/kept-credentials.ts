@@ -1,5 +1,5 @@
 import type { WantedAccess } from '#shared/tills/access-contract'
-import type { ClusterAccess, Credentials } from '../../../cluster/access/model'
+import type { ClusterAccess, Credentials } from '../../../cluster/etcd/access/model'
 
 /**
  * The credentials to send when a user edits the cluster access: the given ones, completed with the ones in use. The

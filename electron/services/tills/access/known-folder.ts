@@ -1,6 +1,6 @@
-import type { ClusterAccess } from '../../../cluster/access/model'
-import { keyspace, type StoredTerminal } from '../../../keyspace'
-import type { Log } from '../../../logging/log'
+import type { ClusterAccess } from '../../../cluster/etcd/access/model'
+import { keyspace, type StoredTerminal } from '../../../data/keyspace'
+import type { Log } from '../../../platform/logging/log'
 
 /** A till's id in its cluster, and its data folder. */
 export type KnownTill = Pick<StoredTerminal, 'terminalId' | 'folder' | 'folderId'>
@@ -16,7 +16,7 @@ export async function isKnownTo(
   log: Log,
 ): Promise<boolean> {
   // Imported lazily: the client is slow to load, and a starting till should not wait for it.
-  const { connect } = await import('../../../cluster/connection')
+  const { connect } = await import('../../../cluster/etcd/connection')
   const connection = connect({ ...access, seed: terminalId, log })
   try {
     const kv = await connection.get(keyspace.terminal.key(terminalId))

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { ClusterAccess } from '../../../cluster/access/model'
-import { askInviter, type InviterQuestion } from '../../../cluster/gateway/inviter'
-import type { Log } from '../../../logging/log'
+import type { ClusterAccess } from '../../../cluster/etcd/access/model'
+import { askInviter, type InviterQuestion } from '../../../cluster/etcd/gateway/inviter'
+import type { Log } from '../../../platform/logging/log'
 import { newKeys } from './keys'
 
 /** The pause after the inviter has answered, and the pause after a failed search for it. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseFlags } from '../../../hosting/flags'
+import { parseFlags } from '../../../hosts/launch/flags'
 import { anotherTill } from './another-till'
 
 it('names a folder and nodes as the application takes them, whatever stands in them', () => {

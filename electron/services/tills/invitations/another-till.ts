@@ -1,5 +1,5 @@
-import { isPacked, startCommand } from '../../../installation'
-import { defaultNamespace } from '../../../keyspace'
+import { defaultNamespace } from '../../../data/keyspace'
+import { isPacked, startCommand } from '../../../platform/installation'
 
 /** The command that starts this application, packaged or from its folder. */
 const program = () =>

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
-import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
-import { keptIn } from '../../../data-folder'
-import { venueForEachTest } from '../../../testing/venue-for-each-test'
-import { quietLog as log } from '../../../testing/log'
+import { keptIn } from '../../../cluster/data-folder'
+import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record'
+import { quietLog as log } from '../../../tools/testing/log'
+import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 import { acceptInvitation } from '../access/accept-invitation'
 import { createInvitations, type Invitations } from '.'
 

@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { InvitedRecord, InvitedTill } from '../../../cluster/gateway/invited-record'
+import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
 import type { Kept } from '../../../terminal/kept'
 import { withAllPorts } from './ports'
 import { tillWith, withChanged } from './tills'

@@ -1,6 +1,6 @@
 import type { InvitationsState } from '#shared/tills/invitations-contract'
-import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
-import type { Clock } from '../../../terminal/clock'
+import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record'
+import type { Clock } from '../../../platform/clock'
 import type { Invited } from './invited'
 import type { Note } from './note'
 import { type OpenInvitation, openInvitation } from './open-invitation'

@@ -1,6 +1,6 @@
-import type { Gateway } from '../../../cluster/gateway'
-import type { Log } from '../../../logging/log'
-import type { Clock } from '../../../terminal/clock'
+import type { Gateway } from '../../../cluster/etcd/gateway'
+import type { Clock } from '../../../platform/clock'
+import type { Log } from '../../../platform/logging/log'
 import { isOwnAddress, ownAddresses } from './own-addresses'
 
 /** A computer may be switched on before its network, and get another address or more nodes at any time. */

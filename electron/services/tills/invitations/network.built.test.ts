@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { ensureBuilt } from '../../../testing/built'
-import { mayMakeNetworks } from '../../../testing/computers/network'
-import { openVenueAt, Site } from '../../../testing/computers/site'
-import { until } from '../../../testing/computers/until'
-import { smallVenue } from '../../../testing/venue'
-import { cash, newSale, seats } from '../../../testing/terminal'
+import { ensureBuilt } from '../../../tools/testing/built'
+import { mayMakeNetworks } from '../../../tools/testing/computers/network'
+import { openVenueAt, Site } from '../../../tools/testing/computers/site'
+import { until } from '../../../tools/testing/computers/until'
+import { cash, newSale, seats } from '../../../tools/testing/terminal'
+import { smallVenue } from '../../../tools/testing/venue'
 
 it.skipIf(!mayMakeNetworks())(
   'an invited till sells without one node and over a slow cable, makes a sale once whose cable is cut, and finds a new address (needs network namespaces)',

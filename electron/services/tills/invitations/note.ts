@@ -1,5 +1,5 @@
 import type { Action } from '#shared/contract/actions'
-import { keyspace } from '../../../keyspace'
+import { keyspace } from '../../../data/keyspace'
 import { type RecordsLater, recordLater } from '../../../terminal/record-later'
 
 export type Note = ReturnType<typeof noteIn>

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
-import type { Whereabouts } from '../../../cluster/gateway/inviter'
+import type { Whereabouts } from '../../../cluster/etcd/gateway/inviter'
 
 /** The addresses at which other computers may reach this one. Self-assigned (link-local) addresses are useless. */
 export function ownAddresses(): string[] {

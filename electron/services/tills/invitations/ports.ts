@@ -1,4 +1,4 @@
-import { drawPorts } from '../../../cluster/local'
+import { drawPorts } from '../../../cluster/etcd/local'
 
 /** One port for each node of the largest embedded cluster, and one for accepting invitations. */
 const portCount = 5 + 1

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { InvitedTill } from '../../../cluster/gateway/invited-record'
+import type { InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
 import { sellingTills } from './selling-tills'
 
 const folder = 'till:/home/till/box-office'

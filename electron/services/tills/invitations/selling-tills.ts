@@ -1,6 +1,6 @@
 import type { SellingTill } from '#shared/tills/invitations-contract'
-import type { InvitedTill } from '../../../cluster/gateway/invited-record'
-import type { ReplicaState } from '../../../replica'
+import type { InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
+import type { ReplicaState } from '../../../data/replica'
 
 /** Every till of the cluster, and those that were invited and did not start yet. */
 export function sellingTills(

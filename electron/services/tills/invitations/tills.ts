@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import type { InvitedRecord, InvitedTill } from '../../../cluster/gateway/invited-record'
+import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
 
 /** A till that joins, with its new certificate. */
 export type NewTill = Pick<InvitedTill, 'id' | 'folder' | 'address' | 'since'> & { certificate: string }

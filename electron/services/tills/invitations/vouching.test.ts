@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { systemClock } from '../../../terminal/clock'
+import { systemClock } from '../../../platform/clock'
 import { newKeys } from '../access/keys'
 import { withTill } from './tills'
 import { vouching } from './vouching'

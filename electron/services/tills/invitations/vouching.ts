@@ -1,6 +1,6 @@
-import type { KeyPair } from '../../../cluster/certificates'
-import type { InvitedRecord, InvitedTill } from '../../../cluster/gateway/invited-record'
-import type { Clock } from '../../../terminal/clock'
+import type { KeyPair } from '../../../cluster/etcd/certificates'
+import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
+import type { Clock } from '../../../platform/clock'
 
 const dayMs = 86_400_000
 /** The authority and this computer's certificate outlive the computer. */
@@ -12,7 +12,7 @@ const renewedAfterMs = 30 * dayMs
 const behindMs = dayMs
 
 /** Loaded on demand: its library is large, and most starts issue no certificate. */
-const certificates = () => import('../../../cluster/certificates')
+const certificates = () => import('../../../cluster/etcd/certificates')
 
 export type Vouching = ReturnType<typeof vouching>
 

@@ -1,11 +1,11 @@
 import { mkdtemp, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { UpdateProblem } from '#shared/tills/updates-contract'
-import { commandIn, programName } from '../../../installation'
-import { installedVersions } from '../../../installation/versions'
-import { platform } from '../../../platform'
-import { mkdir, rename, rm } from '../../../platform/file-system'
-import { runTool } from '../../../platform/run-tool'
+import { commandIn, programName } from '../../../platform/installation'
+import { installedVersions } from '../../../platform/installation/versions'
+import { platform } from '../../../platform/os'
+import { mkdir, rename, rm } from '../../../platform/os/file-system'
+import { runTool } from '../../../platform/os/run-tool'
 import { fetchFile } from './source'
 
 export interface Update {

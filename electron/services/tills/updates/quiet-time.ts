@@ -1,4 +1,4 @@
-import type { ReplicaState } from '../../../replica'
+import type { ReplicaState } from '../../../data/replica'
 
 const beforeShowMs = 3 * 3_600_000
 

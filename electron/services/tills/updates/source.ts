@@ -2,11 +2,11 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { coded, MessageError } from '#shared/languages/coded'
-import { download } from '../../../cluster/local/obtain/download'
-import { sha256Of } from '../../../files/sha256'
-import { type Release, release, releaseFileName } from '../../../installation/release'
-import { copyFile, readFile } from '../../../platform/file-system'
-import { readTypedPath } from '../../../platform/typed-path'
+import { download } from '../../../cluster/etcd/local/obtain/download'
+import { sha256Of } from '../../../platform/files/sha256'
+import { type Release, release, releaseFileName } from '../../../platform/installation/release'
+import { copyFile, readFile } from '../../../platform/os/file-system'
+import { readTypedPath } from '../../../platform/os/typed-path'
 
 const answerWithinMs = 10_000
 

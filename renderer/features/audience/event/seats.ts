@@ -1,6 +1,6 @@
+import { priceFor } from '../../../sale/rules/offers'
 import { look } from '../../../seat-map/occupancy/looks'
 import { areaOf, marksOf, seatKinds } from '../../../seat-plan/plan'
-import { priceFor } from '../../../sale/rules/offers'
 import { catalogue } from '../../../ui/text/language'
 import { toggled } from '../basket/requests'
 import { choose } from '../state/basket'

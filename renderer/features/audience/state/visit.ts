@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { AudienceWelcome, GuestBasket, GuestOrder, Visit } from '#shared/audience/contract'
-import { languageFor } from '#shared/base/venue-languages'
 import { knownLanguage, type Language } from '#shared/base/language'
+import { languageFor } from '#shared/base/venue-languages'
 import type { TerminalClient } from '#shared/contract/index'
 import { isCallFailure, terminal } from '../../../transport'
 import { computerLanguage } from '../../../ui/text/language'

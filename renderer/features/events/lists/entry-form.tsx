@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import type { UsedEntry } from '#shared/events/lists-contract'
 import {
   isSameName,
   keyOfEntry,
@@ -8,7 +9,6 @@ import {
   listedNames,
   postalAddress,
 } from '#shared/events/venue-lists'
-import type { UsedEntry } from '#shared/events/lists-contract'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { eventsText, listsText } from '../../../ui/text/later'

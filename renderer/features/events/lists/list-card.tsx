@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp, Pencil, Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { keyOfEntry, type ListChange, type ListName } from '#shared/events/venue-lists'
 import type { UsedEntry } from '#shared/events/lists-contract'
+import { keyOfEntry, type ListChange, type ListName } from '#shared/events/venue-lists'
 import { terminal } from '../../../transport'
 import { IconButton } from '../../../ui/button'
 import { Card } from '../../../ui/card'

@@ -1,9 +1,9 @@
 import { instantAt } from '#shared/base/local-time'
 import type { Event } from '#shared/events/event'
-import { isSameName } from '#shared/events/venue-lists'
 import type { Scheduled } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { type Booking, isSameHall } from '#shared/events/schedule'
+import { isSameName } from '#shared/events/venue-lists'
 import type { EventDraft } from '../draft'
 
 /** A booking with the name of its event, and its start on the venue's clock where it comes from a draft. */

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { askForShift } from '../../../stores/drawers'
 import { lacksShift, type Outcomes, type StepEnd } from '../../../sale/outcomes'
+import { askForShift } from '../../../stores/drawers'
 
 /**
  * A step on an order, from the button press until its outcome is certain. `did` is the message shown once it is done,

@@ -1,6 +1,6 @@
 import type { OrderView } from '#shared/orders/find-orders'
-import { useTimeZone } from '../../../stores/terminal'
 import { placesInWords } from '../../../sale/rules/row-seats'
+import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { laterText } from '../../../ui/text/later'

@@ -5,8 +5,8 @@ import { personPath } from '../../../ui/paths'
 import { type Asked, filterOf } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 import { useAsked } from '../use-asked'
-import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { conditionsIn, listAddress } from './list-address'
 
 /** A large house has tens of thousands of customers, which would make each change of the filter slow. */

@@ -12,8 +12,8 @@ import { daysOf, type Period } from '../rules/days'
 import { periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
-import { useVenueMoment } from '../use-venue'
 import { useReports } from '../use-reports'
+import { useVenueMoment } from '../use-venue'
 
 /** Reads reports of the books, which know no filter but days and currency. The first one names the page. */
 export function useBooks(names: [ReportName, ...ReportName[]]) {

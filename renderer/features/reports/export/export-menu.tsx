@@ -10,8 +10,8 @@ import {
   Table2,
 } from 'lucide-react'
 import { useState } from 'react'
-import { languageFor } from '#shared/base/venue-languages'
 import type { FileEnding } from '#shared/base/saved-files'
+import { languageFor } from '#shared/base/venue-languages'
 import type { ExportWords } from '#shared/languages/index'
 import type { ReportPage } from '#shared/reports/contract'
 import { parquetOf } from '#shared/reports/report-parquet'

@@ -6,8 +6,8 @@ import { terminal } from '../../../transport'
 import { useLatest } from '../../../ui/use-latest'
 import { type Programme, programmeOf } from '../rules/choices'
 import { daysOf } from '../rules/days'
-import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf } from '../use-reports'
+import { useTelling, useVenueMoment } from '../use-venue'
 
 export interface Choices extends Programme {
   types: readonly string[]

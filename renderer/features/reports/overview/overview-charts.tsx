@@ -10,8 +10,8 @@ import { type PlainReport, pathOf } from '../pages'
 import { type Asked, addressOf } from '../rules/asked'
 import { shownIn } from '../rules/shown'
 import type { Telling } from '../rules/value-text'
-import { useVenueMoment } from '../use-venue'
 import { rowsOf } from '../use-reports'
+import { useVenueMoment } from '../use-venue'
 import type { OverviewFigures } from './use-overview'
 
 const text = reportsText.cards

@@ -9,8 +9,8 @@ import { type Days, daysOf, lengthOf, monthOf, type Period } from '../rules/days
 import { narrowedTo } from '../rules/narrowed'
 import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
 import { shownIn } from '../rules/shown'
-import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { runningTotal, stepsReportOf } from './running-total'
 import { runningTarget } from './targets'
 

@@ -8,8 +8,8 @@ import { ordersOf } from '../production/runs'
 import { useRun } from '../production/use-run'
 import { columnOf, type ReportRow } from '../rules/table'
 import { valueText } from '../rules/value-text'
-import { useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
+import { useVenueMoment } from '../use-venue'
 import { demandIn } from './demand'
 
 export const ZonesPage = () => <PricesPage name="run-zones" by="zone" />

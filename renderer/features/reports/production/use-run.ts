@@ -5,8 +5,8 @@ import { useChoices } from '../filter/use-choices'
 import { chosenIn } from '../rules/choices'
 import { daysOf } from '../rules/days'
 import { useAsked } from '../use-asked'
-import { useTelling, useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { type Run, runOf, runsOf, usualRun } from './runs'
 
 /** The run that the address names by its production or by one of its dates, or else the usual one. */

@@ -1,8 +1,8 @@
 import type { Draft, Settlement } from '#shared/drawers/settlement'
 import { statementText as text } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
-import { useVenueMoment } from '../use-venue'
 import { rowsOf, useReports } from '../use-reports'
+import { useVenueMoment } from '../use-venue'
 
 interface PaymentProps {
   draft: Draft

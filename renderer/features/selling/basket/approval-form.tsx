@@ -1,7 +1,7 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { useSupervisor } from '../../../stores/approvals'
 import { askApproval, useBill } from '../../../sale/page-till'
 import type { ApprovalRequest } from '../../../sale/prompts'
+import { useSupervisor } from '../../../stores/approvals'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { FormFoot } from '../../../ui/form-foot'

@@ -1,7 +1,7 @@
 import { answersTo } from '#shared/base/folded'
+import { useBasketTool } from '../../../sale/basket-tool'
 import { useAside } from '../../../stores/aside'
 import { timeZoneNow } from '../../../stores/terminal'
-import { useBasketTool } from '../../../sale/basket-tool'
 import { performanceName } from '../../../ui/dates'
 import { type Finder, mostOfAKind } from '../../../ui/finder'
 import { basketText, formatMoney } from '../../../ui/text'

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
-import type { OpenBasket } from '../../../stores/baskets'
 import { basketActs, notify, useTill } from '../../../sale/page-till'
 import { type Bill, isNumbered, seasonsInWords } from '../../../sale/rules/bill'
+import type { OpenBasket } from '../../../stores/baskets'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countdown'

@@ -1,6 +1,5 @@
 import { ShoppingBasket } from 'lucide-react'
 import { hasDonation } from '#shared/codes/goods'
-import { useDrawerQuestion } from '../../../stores/drawers'
 import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
 import {
   useApprovalRequest,
@@ -11,6 +10,7 @@ import {
   useLastSale,
   useTill,
 } from '../../../sale/page-till'
+import { useDrawerQuestion } from '../../../stores/drawers'
 import { loadedBeside, loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'

@@ -1,7 +1,7 @@
-import { sellingNow } from '../../../stores/use-selling'
 import { addsGoods, type Tool, useBasketTool } from '../../../sale/basket-tool'
 import { currentBill, useExchange, useTill } from '../../../sale/page-till'
 import { isTillInUse } from '../../../sale/till-store'
+import { sellingNow } from '../../../stores/use-selling'
 import { showPanel, useTender } from '../tender/tender-store'
 
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */

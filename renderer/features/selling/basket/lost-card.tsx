@@ -1,7 +1,7 @@
 import { Check, LoaderCircle } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useTimeZone } from '../../../stores/terminal'
 import { useAsking } from '../../../sale/page-till'
+import { useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
 import { clockTime } from '../../../ui/dates'
 import { counterText } from '../../../ui/text'

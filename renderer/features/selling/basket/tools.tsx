@@ -1,7 +1,7 @@
 import { ArchiveRestore, X } from 'lucide-react'
-import { useAside } from '../../../stores/aside'
 import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
 import { quoting, useTill } from '../../../sale/page-till'
+import { useAside } from '../../../stores/aside'
 import { Button, IconButton } from '../../../ui/button'
 import { loadedBeside } from '../../../ui/loaded-later'
 import { basketText } from '../../../ui/text'

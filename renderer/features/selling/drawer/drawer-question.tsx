@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { DrawersState } from '#shared/drawers/contract'
 import type { Drawer } from '#shared/drawers/shift'
+import { useBill, useTill } from '../../../sale/page-till'
 import {
   askAtCounter,
   type DrawerQuestion as Question,
@@ -8,7 +9,6 @@ import {
   useDrawers,
 } from '../../../stores/drawers'
 import { useUser } from '../../../stores/session'
-import { useBill, useTill } from '../../../sale/page-till'
 import { drawerText } from '../../../ui/text/later'
 import { NoSaleForm } from '../../drawers/no-sale-form'
 import { OpeningForm } from '../../drawers/opening-form'

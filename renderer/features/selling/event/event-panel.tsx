@@ -1,7 +1,7 @@
 import { CalendarDays } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
-import { type InventoryFacts, useInventory, useInventoryFacts, useSeatPlan } from '../../../stores/inventory'
 import { useNotice } from '../../../sale/page-till'
+import { type InventoryFacts, useInventory, useInventoryFacts, useSeatPlan } from '../../../stores/inventory'
 import { counterText, named } from '../../../ui/text'
 import { chooseUsual, useChoice } from '../choice'
 import { useDesk } from '../desk'

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react'
-import { useEvents } from '../../../stores/events'
 import { exchangeInForce } from '../../../sale/exchange/exchange-store'
 import { useExchange } from '../../../sale/page-till'
+import { useEvents } from '../../../stores/events'
 import { eventInFront } from './event-in-front'
 
 /**

@@ -1,6 +1,6 @@
 import { waysBack } from '#shared/orders/way-back'
-import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../sale/rules/bill'
+import { inCash } from '../../../stores/terminal'
 import { exchangeText } from '../../../ui/text'
 import { exchangeNow, mustChooseWayBack } from '.'
 

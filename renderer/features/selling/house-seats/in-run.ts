@@ -1,6 +1,6 @@
 import type { InRun } from '#shared/house-seats/contract'
-import { timeZoneNow } from '../../../stores/terminal'
 import { placesInWords } from '../../../sale/rules/row-seats'
+import { timeZoneNow } from '../../../stores/terminal'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { failureSentence } from '../../../ui/text/failures'
 import { laterText } from '../../../ui/text/later'

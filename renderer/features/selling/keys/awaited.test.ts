@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest'
+import { type Attempt, type LastSale, openSale } from '../../../sale/payment/sale'
+import { createTillStore } from '../../../sale/till-store'
 import { eventsOf, noEvents, useEvents } from '../../../stores/events'
 import { type PlannedInventory, useInventory } from '../../../stores/inventory'
 import { memoryStorage } from '../../../testing/memory'
 import { settled } from '../../../testing/scripted-selling'
-import { type Attempt, type LastSale, openSale } from '../../../sale/payment/sale'
-import { createTillStore } from '../../../sale/till-store'
 import { createTypeAhead } from '../../../ui/type-ahead'
 import { awaitedInventory, awaitedSale } from './awaited'
 

@@ -1,6 +1,6 @@
+import type { TillStore } from '../../../sale/till-store'
 import { useEvents } from '../../../stores/events'
 import { useInventory } from '../../../stores/inventory'
-import type { TillStore } from '../../../sale/till-store'
 
 /* Results that the next keys may have to wait for. Each promise resolves to whether the waiting keys still apply. */
 

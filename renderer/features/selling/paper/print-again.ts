@@ -1,7 +1,7 @@
 import type { PaperJob } from '#shared/paper/contract'
-import { usePaper } from '../../../stores/paper'
 import { notify } from '../../../sale/page-till'
 import { noticeOf } from '../../../sale/rules/notices'
+import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
 import { mayPrint, printedTogether } from '../../paper/shown-job'

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 import { answersTo } from '#shared/base/folded'
-import type { InventoryFacts } from '../../../stores/inventory'
 import { keysBeyond, type PriceKey, priceKeyCount } from '../../../sale/rules/offers'
+import type { InventoryFacts } from '../../../stores/inventory'
 import { classes } from '../../../ui/classes'
 import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'

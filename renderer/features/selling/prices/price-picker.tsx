@@ -1,6 +1,6 @@
 import type { TicketLine } from '#shared/orders/order'
-import { useInventory } from '../../../stores/inventory'
 import { useTill } from '../../../sale/page-till'
+import { useInventory } from '../../../stores/inventory'
 import { loadedLater } from '../../../ui/loaded-later'
 import { named } from '../../../ui/text'
 import { PriceName, priceLook } from './price-name'

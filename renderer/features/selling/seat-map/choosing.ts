@@ -1,9 +1,9 @@
+import { numbersInWords } from '../../../sale/rules/bill'
 import { type Camera, toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { look } from '../../../seat-map/occupancy/looks'
 import type { Frame } from '../../../seat-map/use-gestures'
 import { labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
-import { numbersInWords } from '../../../sale/rules/bill'
 import { mapText } from '../../../ui/text'
 
 /** Seats that were chosen together: those to ask for, and those that somebody else has. */

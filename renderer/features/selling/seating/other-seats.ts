@@ -1,8 +1,8 @@
 import { isSamePlace } from '#shared/orders/order-rules'
 import { type BestGroup, bestGroups } from '#shared/selling/best-available'
-import type { PlannedInventory } from '../../../stores/inventory'
 import type { PlaceId } from '../../../sale/rules/places'
 import { seatedParts } from '../../../sale/rules/seat-parts'
+import type { PlannedInventory } from '../../../stores/inventory'
 
 /** A party's current seats, and the seats it was offered before. */
 export interface Party {

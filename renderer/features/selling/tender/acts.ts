@@ -1,6 +1,6 @@
+import { currentBill, devicePayments, payments, useNotice, useTill } from '../../../sale/page-till'
 import { asksPaperFirst } from '../../../stores/drawers'
 import { sellingNow } from '../../../stores/use-selling'
-import { currentBill, devicePayments, payments, useNotice, useTill } from '../../../sale/page-till'
 import { closeTool } from '../basket/basket-tool'
 import { clearDigits } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'

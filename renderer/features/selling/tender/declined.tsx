@@ -1,7 +1,7 @@
 import { CircleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { inCash } from '../../../stores/terminal'
 import { pageTill } from '../../../sale/page-till'
+import { inCash } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { confirmIfNeeded } from '../../../ui/confirm-prompt'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'

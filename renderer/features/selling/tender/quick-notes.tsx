@@ -1,5 +1,5 @@
-import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../sale/rules/bill'
+import { inCash } from '../../../stores/terminal'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'

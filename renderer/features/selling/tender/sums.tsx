@@ -1,7 +1,7 @@
 import { goodsMinor } from '#shared/orders/order-rules'
-import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../sale/rules/bill'
 import { goodsInShort } from '../../../sale/rules/goods'
+import { inCash } from '../../../stores/terminal'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 
 /** The breakdown of the total: tickets, discounts, fees and goods. Nothing where the total is the tickets alone. */

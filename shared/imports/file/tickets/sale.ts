@@ -15,6 +15,7 @@ import { addNote, type orderFinder, otherDayOf } from './orders'
 import { dated, type performanceFinder } from './performances'
 import { areaFor, plan, standingNamed, withQuotaFirst } from './places'
 import { repeatFinder } from './repeats'
+import { needsOf, requestIn, rowWished } from './requests'
 import { seatsOnPlan, seatsSaid, seatText } from './seats'
 import { isComp, scannedCount, wasScanned } from './state'
 import {
@@ -30,7 +31,6 @@ import {
   type sumFinder,
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
-import { needsOf, requestIn, rowWished } from './requests'
 
 type Sold = Entry<'tickets'>
 type TicketRow = Row<'tickets'>

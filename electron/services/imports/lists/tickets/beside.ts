@@ -1,9 +1,9 @@
 import { isSameName } from '#shared/events/venue-lists'
 import type { Entry } from '#shared/imports/entries'
 import { packageLimits } from '#shared/seasons/package'
-import { allUnder } from '../../../../cluster/all-under'
-import { put, remove } from '../../../../cluster/txn'
-import { keyspace } from '../../../../keyspace'
+import { allUnder } from '../../../../cluster/etcd/all-under'
+import { put, remove } from '../../../../cluster/etcd/txn'
+import { keyspace } from '../../../../data/keyspace'
 import { orderIdsOf, readOrders } from '../../../orders'
 import {
   changed,

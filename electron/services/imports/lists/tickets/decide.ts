@@ -5,14 +5,14 @@ import { amend, isOfItsDay } from './amending'
 import { withRefundCounted } from './cancelling'
 import type { Desk } from './desk'
 import { draftTickets } from './draft-tickets'
-import { withPrices } from './venue-prices'
+import { takenFromVenue } from './from-venue'
 import { isImported, type Match, saysOtherwise } from './matching'
 import { movesOf } from './moves'
-import { takenFromVenue } from './from-venue'
 import { familyOf, type Known } from './orders'
 import type { Rows } from './rows'
 import type { Verdict } from './seating'
 import { fateWithoutChange } from './unchanged'
+import { withPrices } from './venue-prices'
 
 type Sold = Entry<'tickets'>
 

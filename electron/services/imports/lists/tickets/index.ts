@@ -1,7 +1,7 @@
 import type { Entry } from '#shared/imports/entries'
 import type { Fate } from '#shared/imports/fates'
 import type { Order } from '#shared/orders/order'
-import { keyspace } from '../../../../keyspace'
+import { keyspace } from '../../../../data/keyspace'
 import type { Occasion, Records, Shelf, Stored } from '../shelf'
 import { decide } from './decide'
 import { openDesk } from './desk'

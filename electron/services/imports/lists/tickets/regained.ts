@@ -1,6 +1,6 @@
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { placeAt, type ReplicaState } from '../../../../replica'
+import { placeAt, type ReplicaState } from '../../../../data/replica'
 import { markedAgain, type Stored } from '../shelf'
 import type { Places } from './places'
 

@@ -1,7 +1,7 @@
 import type { Entry } from '#shared/imports/entries'
 import { ticketsMinor } from '#shared/orders/order'
 import { sum } from '#shared/orders/worth'
-import { type ReplicaState, typesSelling } from '../../../../replica'
+import { type ReplicaState, typesSelling } from '../../../../data/replica'
 import { priceTypeOf } from '../price-types'
 import type { Match } from './matching'
 

@@ -1,0 +1,90 @@
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { Refusal } from '#shared/contract/refusals'
+import { hostedFolders, keptIn } from '../../cluster/data-folder'
+import { untilAnswered } from '../../cluster/etcd/until-answered'
+import { mkdir } from '../../platform/os/file-system'
+import type { Drawers } from '../../services/drawers'
+import type { DoneStep, OnHostedDone, Unattended } from '../../services/selling'
+import type { Signing } from '../../services/signing'
+import { createAuditLog } from '../../terminal/audit-log'
+import { capability, type Terminal } from '../../terminal/capability'
+import { enrol, stayEnrolled } from '../../terminal/enrol'
+import { impatient } from '../../terminal/patience'
+import { Running } from '../../terminal/running'
+
+type Host = Terminal & { signing: Signing }
+type Hosted = Unattended & { signing: Signing; drawers: Drawers }
+type Start = (terminal: Terminal) => Promise<Hosted>
+
+/** The further terminals in the counter's process: the unattended one, and the demonstration's second cashier's. */
+export const hosting = (start: Start) =>
+  capability({
+    start(host: Host) {
+      const listeners: ((done: DoneStep) => void)[] = []
+      async function startHeard(terminal: Terminal) {
+        const hosted = await start(terminal)
+        hosted.selling.onDone(done => {
+          for (const listener of listeners) listener(done)
+        })
+        return hosted
+      }
+      const onHostedDone: OnHostedDone = listener => void listeners.push(listener)
+      return {
+        unattended: keepHosted(hostedFolders.unattended, host, startHeard),
+        secondDesk: keepHosted(hostedFolders.secondDesk, host, startHeard),
+        onHostedDone,
+      }
+    },
+  })
+
+/**
+ * Opens a terminal at its first use. One that was ever used opens at each start, to settle what it left open and to
+ * compare its journal with the cluster.
+ * @returns a function that gives the terminal, or throws a ClusterFailure; the next call then tries again
+ */
+function keepHosted(name: string, host: Host, start: Start): () => Promise<Hosted> {
+  const { signal, log } = host
+  const ownDir = join(host.ownDir, name)
+  const running = new Running()
+  let opening: Promise<Hosted> | undefined
+  async function open() {
+    const hosted = await start(await enrolled(host, ownDir, running))
+    await host.signing.shareWith(hosted)
+    return hosted
+  }
+  const hosted = async () => {
+    if (signal.aborted) throw new Refusal('STARTING', {})
+    opening ??= open().catch(async (error: unknown) => {
+      await running.close()
+      opening = undefined
+      throw error
+    })
+    return opening
+  }
+  host.running.atEnd(async () => {
+    await opening?.catch(() => {})
+    await running.close()
+  })
+  keptIn(ownDir)
+    .terminalId.read()
+    .then(known => (known ? untilAnswered(hosted, { signal }) : undefined))
+    .catch((err: unknown) => {
+      if (!signal.aborted)
+        log.error({ 'event.action': 'unattended-failed', err }, `the ${name} terminal does not start`)
+    })
+  return hosted
+}
+
+/** It has no presence of its own: it runs whenever its host does, and no cashier can hand it a basket. */
+async function enrolled(host: Host, ownDir: string, running: Running): Promise<Terminal> {
+  const { connection, replica, clock, signal, terminalId: hostedBy } = host
+  await mkdir(ownDir, { recursive: true, mode: 0o700 })
+  const folder = { folder: `${hostname()}:${ownDir}`, folderId: hostedBy, hostedBy }
+  const terminalId = await enrol(connection, { ...folder, id: keptIn(ownDir).terminalId }, clock)
+  const auditLog = createAuditLog({ connection, terminalId, clock, version: host.auditLog.version })
+  const log = host.log.child({ 'labels.unattended': terminalId })
+  const parts = { terminalId, connection, replica, auditLog, clock, log }
+  running.atEnd(stayEnrolled({ ...parts, folder }))
+  return { ...parts, ownDir, running, signal, patience: impatient }
+}

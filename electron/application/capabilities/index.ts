@@ -1,0 +1,100 @@
+import type { SecretKeeper } from '../../cluster/data-folder'
+import { accountsCapability } from '../../services/accounts'
+import { apiCapability, type OpenSites } from '../../services/api'
+import { audienceCapability, leftOrdersCapability } from '../../services/audience'
+import { backupsCapability, type Recovery } from '../../services/backups'
+import { cancellingCapability } from '../../services/cancelling'
+import { cardsCapability } from '../../services/cards'
+import { clusterCapability } from '../../services/cluster'
+import { codesCapability } from '../../services/codes'
+import { computersCapability } from '../../services/computers'
+import { customersCapability } from '../../services/customers'
+import { demoCapability } from '../../services/demo'
+import { type DoorOptions, doorCapability, openDoor } from '../../services/door'
+import { drawersCapability } from '../../services/drawers'
+import { eventsCapability } from '../../services/events'
+import { hallsCapability } from '../../services/halls'
+import { houseSeatsCapability } from '../../services/house-seats'
+import { importsCapability } from '../../services/imports'
+import { logsCapability } from '../../services/logs'
+import { mailCapability } from '../../services/mail'
+import { movesCapability } from '../../services/moves'
+import { notificationsCapability, notifierCapability } from '../../services/notifications'
+import { ordersCapability } from '../../services/orders'
+import { packsCapability } from '../../services/packs'
+import { paperCapability, type SystemPrinters } from '../../services/paper'
+import { pickUpsCapability } from '../../services/pick-ups'
+import { promotersCapability } from '../../services/promoters'
+import { reportsCapability } from '../../services/reports'
+import { seasonsCapability } from '../../services/seasons'
+import { expiryCapability, lostSalesCapability, sellingCapability } from '../../services/selling'
+import { settingsCapability } from '../../services/settings'
+import { signingCapability } from '../../services/signing'
+import { tillsCapability } from '../../services/tills'
+import { usersCapability } from '../../services/users'
+import { waitingCapability, waitingFromOutsideCapability } from '../../services/waiting'
+import type { Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
+import { type Started, startCapabilities } from '../../terminal/start'
+import { hosting } from './hosting'
+
+const lowerFloors = [
+  [
+    settingsCapability,
+    usersCapability,
+    hallsCapability,
+    ordersCapability,
+    codesCapability,
+    customersCapability,
+  ],
+  [
+    drawersCapability,
+    sellingCapability,
+    expiryCapability,
+    lostSalesCapability,
+    signingCapability,
+    paperCapability,
+    cardsCapability,
+  ],
+] as const
+
+/**
+ * Every capability of the core, in the order of its start. A capability uses those before it. The counter, a training,
+ * the hosted terminals and the tests' terminals all start from this list.
+ */
+export const floors = [
+  ...lowerFloors,
+  [
+    doorCapability,
+    eventsCapability,
+    movesCapability,
+    houseSeatsCapability,
+    cancellingCapability,
+    hosting(terminal => startCapabilities(lowerFloors, 'hosted', terminal)),
+    demoCapability,
+  ],
+  [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
+  [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
+  [waitingCapability, waitingFromOutsideCapability, accountsCapability],
+  [promotersCapability, leftOrdersCapability, audienceCapability, apiCapability],
+  [pickUpsCapability, packsCapability, seasonsCapability, importsCapability],
+] as const
+
+/** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */
+export const openOfflineServices = async (till: DoorOptions) => ({ door: await openDoor(till) })
+export type OfflineServices = Awaited<ReturnType<typeof openOfflineServices>>
+
+/** What the application adds to its own terminal. */
+export interface Counter extends Terminal, OfflineServices {
+  computer: Computer
+  recovery: Recovery
+  printers: SystemPrinters | undefined
+  secrets: SecretKeeper | undefined
+  openSites: OpenSites
+}
+
+/** The counter, once it is up. */
+export type Services = Started<typeof floors, 'counter', Counter>
+
+/** What a training has of it. */
+export type TrainingServices = Started<typeof floors, 'training', Terminal>

@@ -1,0 +1,127 @@
+import { type ApiKey, actorOf } from '#shared/api/api-keys'
+import type { Asked } from '#shared/api/http/index'
+import type { NewOrder, salesOperations } from '#shared/api/http/sales'
+import { newId } from '#shared/base/ids'
+import type { Order } from '#shared/orders/order'
+import { changeHold, extendHold, hold, readHold, release } from '../../../services/api/holds'
+import type { Entry } from '../../../services/api/order-index'
+import { readPosition } from '../../../services/api/order-lists'
+import { stepsOn } from '../../../services/api/order-steps'
+import { makeOrder } from '../../../services/api/orders'
+import { maySee, orderFor } from '../../../services/api/own-orders'
+import { shownOrder } from '../../../services/api/shown-order'
+import { readOrder } from '../../../services/orders/read'
+import { found } from '../../../terminal/edit-record'
+import type { Call, Serving } from './serving'
+
+export const sales: Serving<typeof salesOperations> = (
+  services,
+  { sessions, orderLists, withinShare, heldEvents },
+) => {
+  const { connection, replica, unattended, orders, accounts, customers, paper } = services
+  const shownTo = (key: ApiKey) => (order: Order) => shownOrder(services, key, order)
+  const shownPage = async <Page extends { orders: Order[] }>(
+    key: ApiKey,
+    { orders: rows, ...page }: Page,
+  ) => ({
+    ...page,
+    orders: await Promise.all(rows.map(shownTo(key))),
+  })
+
+  /** Which orders the customer of a session has bought, and which of those they may see. */
+  async function customerOf(key: ApiKey, session: string) {
+    const username = await sessions.whose(key, session)
+    const usernames = await customers.usernamesOf(username)
+    const hasBought = ({ buyer }: Pick<Order, 'buyer'>) => usernames.some(one => one === buyer)
+    return { hasBought, sees: await accounts.sightOf(username) }
+  }
+
+  /** @throws Refusal `NOT_FOUND`, also for an order that is neither this key's nor that of its session's customer */
+  async function own(key: ApiKey, { orderId, session }: Asked<'getOrder'>): Promise<Order> {
+    const isCustomers = async (order: Order) => {
+      if (session === undefined) return false
+      const { hasBought, sees } = await customerOf(key, session)
+      return hasBought(order) && sees(order)
+    }
+    return found(await orderFor(services, key, orderId, isCustomers), 'order', orderId)
+  }
+  const steps = async (which: Asked<'getOrder'>, call: Call) =>
+    stepsOn(await unattended(), call, await own(call.key, which))
+
+  /** The latest orders of the whole house stand at the ends of the tills' trails, so they need no index. */
+  async function latest(after: string | undefined) {
+    if (after) readPosition(after, /^[\w.-]+=\d+( [\w.-]+=\d+)*$/)
+    const { rows, next } = await orders.find({ of: { by: 'recent', at: 'all' }, after: after || undefined })
+    return { orders: await Promise.all(rows.map(({ orderId }) => readOrder(connection, orderId))), next }
+  }
+
+  /** @throws Refusal `NOT_FOUND` for somebody who is no customer, or was erased */
+  async function buyerOf(key: ApiKey, { guest, language, session, customerId }: NewOrder) {
+    // A shop knows its call's id, and must not be able to ask whether a customer was made under it.
+    if (guest) return customers.forGuest(actorOf(key), { ...guest, language, username: newId() })
+    const username = session === undefined ? customerId : await sessions.whose(key, session)
+    return username && (await customers.profile(username)).username
+  }
+
+  return {
+    async createHold({ tickets }, { key, callId }) {
+      const [terminal, request] = [await unattended(), { holdId: callId, tickets }]
+      return heldEvents.note(
+        key,
+        await withinShare(terminal, key, request, () => hold(terminal, key, request)),
+      )
+    },
+    getHold: ({ holdId }, { key }) => readHold(replica.state, key, holdId),
+    async changeHold(request, { key }) {
+      const terminal = await unattended()
+      return heldEvents.note(
+        key,
+        await withinShare(terminal, key, request, () => changeHold(terminal, key, request)),
+      )
+    },
+    extendHold: async ({ holdId }, { key }) => extendHold(await unattended(), key, holdId),
+    async releaseHold({ holdId }, { key }) {
+      await release(await unattended(), key, holdId)
+      return {}
+    },
+
+    async createOrder(request, call) {
+      const buyer = () => buyerOf(call.key, request)
+      return makeOrder(await unattended(), call.key, call, { ...request, buyer, withinShare }).then(
+        shownTo(call.key),
+      )
+    },
+    async listOrders({ eventId, number, after }, { key }) {
+      if (key.task === 'read-sales' && !eventId && !number) return shownPage(key, await latest(after))
+      if (eventId) found(replica.state.inventories.get(eventId)?.event, 'event', eventId)
+      const fits = (entry: Entry) =>
+        maySee(key, entry.shops) &&
+        (!eventId || entry.eventIds.includes(eventId)) &&
+        (!number || entry.number.toUpperCase() === number.toUpperCase())
+      return shownPage(key, await orderLists.newestFirst(fits, after))
+    },
+    listOrderChanges: async ({ after }, { key }) => shownPage(key, await orderLists.changed(key, after)),
+    async listMyOrders({ session, after }, { key }) {
+      const { hasBought, sees } = await customerOf(key, session)
+      const page = await orderLists.newestFirst(hasBought, after)
+      return shownPage(key, { ...page, orders: page.orders.filter(sees) })
+    },
+    getOrder: (which, { key }) => own(key, which).then(shownTo(key)),
+    cancelOrder: async (which, call) => (await steps(which, call)).cancel().then(shownTo(call.key)),
+    giveUpTickets: async (request, call) =>
+      (await steps(request, call)).giveUp(request).then(shownTo(call.key)),
+
+    createPayment: async (request, call) => (await steps(request, call)).pay(request).then(shownTo(call.key)),
+    listPayments: (which, { key }) => own(key, which).then(shownTo(key)),
+    createRefund: async (request, call) =>
+      (await steps(request, call)).payBack(request).then(shownTo(call.key)),
+
+    mailOrder: async (request, call) => (await steps(request, call)).mail(request),
+    listTickets: async (which, { key }) => ({ tickets: paper.codedTickets(await own(key, which)) }),
+    async getTicketsPdf(which, { key }) {
+      const { orderId } = await own(key, which)
+      const { fileName, base64 } = await paper.pdf({ orderId, what: 'tickets' })
+      return new File([Buffer.from(base64, 'base64')], fileName, { type: 'application/pdf' })
+    },
+  }
+}

@@ -1,0 +1,86 @@
+import type { AnyContractProcedure } from '@orpc/contract'
+import { contract } from '#shared/contract/index'
+import { isRefusal, Refusal, type TakenPlace } from '#shared/contract/refusals'
+import type { Log } from '../../platform/logging/log'
+import type { Origin } from '../../services/audience/service'
+import type { Served } from '../../terminal/routes'
+import type { Services } from '../capabilities'
+import { type Base, createBase, type Implemented } from './base'
+import { openPage, type Page } from './page'
+import type { Pages } from './serve'
+import { type RouterOptions, running } from './services'
+
+type Name = keyof typeof contract.audience
+type Method = (input: unknown, signal: AbortSignal | undefined) => unknown
+type Call = { input: unknown; context: Page; signal: AbortSignal | undefined }
+
+/** The compiler asks for a method for each procedure. None gets a user: the visit knows its own customer. */
+type Methods = {
+  [Own in Name]: Served<'audience', never>[Own] extends (...given: infer Given) => infer Said
+    ? (
+        ...given: Given extends [unknown, infer Input, infer Signal, unknown]
+          ? [Input, Signal]
+          : Given extends [...infer Asked, unknown]
+            ? Asked
+            : never
+      ) => Said
+    : never
+}
+
+/** A page asks for these by itself, so they do not show that somebody is there. */
+const unprompted: readonly string[] = [
+  'purchases',
+  'find',
+  'wishes',
+  'welcome',
+  'rejoin',
+  'events',
+  'inventory',
+  'visit',
+  'inbox',
+] satisfies Name[]
+
+/** Passes each procedure on to the page's own visit. The loop cannot be typed name by name. */
+export function audienceRoutes(
+  base: Base,
+  options: Pick<RouterOptions, 'services'>,
+): Implemented<'audience'> {
+  const builders = base.audience as unknown as Record<
+    string,
+    { handler(serve: (call: Call) => unknown): unknown }
+  >
+  const procedures: Record<string, AnyContractProcedure> = contract.audience
+  const routes = Object.keys(procedures).map(name => {
+    const serve = async ({ input, context: { guest, closed }, signal }: Call) => {
+      if (!guest) throw new Refusal('FORBIDDEN', { needs: 'customer' })
+      const audience = await running(options).audience()
+      const methods: Methods = audience.visitOf(guest, closed, !unprompted.includes(name))
+      try {
+        return (await (methods[name as Name] as Method)(input, signal)) ?? {}
+      } catch (error) {
+        throw discreet(error)
+      }
+    }
+    return [name, builders[name]?.handler(serve)]
+  })
+  return Object.fromEntries(routes)
+}
+
+/** The pages of one device in the network. Their router has no other procedures than the audience's. */
+export function audiencePages(services: Services, log: Log): (guest: Origin) => Pages {
+  const options = { services: () => services }
+  const router = { audience: audienceRoutes(createBase(options.services, log), options) }
+  return guest => ({ router, openPage: () => openPage(() => {}, guest) })
+}
+
+/** A guest learns that a place is taken, but not by whom or what for. */
+function discreet(error: unknown): unknown {
+  const bare = ({ eventId, areaId, slot, placeLabel }: TakenPlace): TakenPlace => {
+    return { eventId, areaId, slot, placeLabel, state: 'sale' }
+  }
+  if (isRefusal(error, 'SEAT_TAKEN')) return new Refusal('SEAT_TAKEN', { taken: error.data.taken.map(bare) })
+  if (isRefusal(error, 'HOLD_EXPIRED'))
+    return new Refusal('HOLD_EXPIRED', { ...error.data, gone: error.data.gone.map(bare) })
+  if (isRefusal(error, 'BASKET_TAKEN')) return new Refusal('HOLD_EXPIRED', { stillFree: [], gone: [] })
+  return error
+}

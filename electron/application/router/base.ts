@@ -1,0 +1,119 @@
+import { ValidationError } from '@orpc/contract'
+import { type ImplementerInternalWithMiddlewares, implement, ORPCError, type Router } from '@orpc/server'
+import { contract } from '#shared/contract/index'
+import { isRefusal, Refusal, refusals } from '#shared/contract/refusals'
+import { asTrainee } from '#shared/training/trainee'
+import { mayCall, type RequiredRole, type Role } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
+import { ClusterFailure } from '../../cluster/etcd/model'
+import type { Log } from '../../platform/logging/log'
+import { refusalOf } from '../../terminal/refusing'
+import type { Services } from '../capabilities'
+import type { Page } from './page'
+import { isFeed } from './serve'
+
+/** The contract, ready to be implemented, with the user behind the page in each procedure's context. */
+export type Base = ImplementerInternalWithMiddlewares<
+  typeof contract,
+  Page,
+  Page & { user: SessionUser | undefined }
+>
+
+/** One domain's procedures, implemented. Named, because the inferred type is too long for a declaration file. */
+export type Implemented<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], Page>
+
+/** The base of every procedure: checks the page's role and turns failures into the contract's errors. */
+export function createBase(services: () => Services | undefined, log: Log): Base {
+  return implement(contract)
+    .$context<Page>()
+    .use(async ({ context, next, procedure, path }) => {
+      const needs = procedure['~orpc'].meta.needs
+      const whoAsks = () => {
+        const { token, practice } = context.session
+        const real = token === undefined ? undefined : services()?.users.whoIs(token)
+        return real && practice ? asTrainee(real) : real
+      }
+      const user = whoAsks()
+      const admits = (who: SessionUser | undefined) =>
+        context.guest ? needs === 'audience' : mayCall(needs, who?.role)
+      if (!admits(user)) throw toOrpc(denial(needs, context, user))
+      try {
+        const answer = await next({ context: { user } })
+        if (needs === 'anyone' || !isFeed(answer.output)) return answer
+        return { ...answer, output: during(answer.output, () => admits(whoAsks())) }
+      } catch (error) {
+        throw toOrpc(error, failure => {
+          log.error(
+            { 'event.action': 'procedure-failed', 'url.path': path.join('.'), err: failure },
+            'a page’s request failed because of a bug',
+          )
+        })
+      }
+    })
+}
+
+function denial(needs: RequiredRole, { guest }: Page, user: SessionUser | undefined): Refusal {
+  if (!guest && !user) return new Refusal('NOT_SIGNED_IN', {})
+  if (needs === 'audience') return new Refusal('FORBIDDEN', { needs: 'customer' })
+  return new Refusal('FORBIDDEN', { needs: needs === 'anyone' || needs === 'signed-in' ? 'cashier' : needs })
+}
+
+/**
+ * Passes `feed` on while the user is allowed to follow it. A page that reopens the feed learns why it ended. The feed's
+ * errors become the contract's, as a procedure's do.
+ */
+async function* during(feed: AsyncIterable<unknown>, isAllowed: () => boolean): AsyncGenerator<unknown> {
+  try {
+    for await (const item of feed) {
+      if (!isAllowed()) return
+      yield item
+    }
+  } catch (error) {
+    throw toOrpc(error)
+  }
+}
+
+/** The user behind a procedure that needs one: the middleware has let nobody else through. */
+export function signedIn(context: { user: SessionUser | undefined }): SessionUser {
+  if (!context.user) throw new Refusal('NOT_SIGNED_IN', {})
+  return context.user
+}
+
+/** Like `signedIn`, for the part of a procedure that needs a higher role. @throws Refusal `FORBIDDEN` */
+export function signedInAs(
+  context: { user: SessionUser | undefined },
+  needs: Exclude<Role, 'customer'>,
+): SessionUser {
+  const user = signedIn(context)
+  if (!mayCall(needs, user.role)) throw new Refusal('FORBIDDEN', { needs })
+  return user
+}
+
+/** The one place where the application's own errors become the contract's. */
+export function toOrpc(error: unknown, onBug: (error: unknown) => void = () => {}): unknown {
+  if (error instanceof ClusterFailure) return toOrpc(refusalOf(error))
+  if (isRefusal(error)) {
+    return new ORPCError(error.code, {
+      defined: true,
+      status: refusals[error.code].status,
+      data: error.data,
+      message: error.code,
+      cause: error,
+    })
+  }
+  if (error instanceof ORPCError && error.defined) return error
+  const asked = inputIssues(error)
+  if (asked) return toOrpc(new Refusal('BAD_REQUEST', { issues: asked }))
+  onBug(error)
+  return error
+}
+
+/** The validation issues of a page's input. Undefined for any other error, including invalid output. */
+function inputIssues(error: unknown): { path: string; message: string }[] | undefined {
+  if (!(error instanceof ORPCError) || error.code !== 'BAD_REQUEST') return undefined
+  if (!(error.cause instanceof ValidationError)) return undefined
+  return error.cause.issues.map(({ path = [], message }) => ({
+    path: path.map(step => String(typeof step === 'object' ? step.key : step)).join('.'),
+    message,
+  }))
+}

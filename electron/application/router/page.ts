@@ -1,0 +1,33 @@
+import type { Origin } from '../../services/audience/service'
+import type { PageContext } from './serve'
+import type { Practice } from './services'
+
+/** One page's connection. Procedures get shallow copies of it, so they all share the same `session` object. */
+export interface Page extends PageContext {
+  /** `practice` is set once the page has joined a training, and never unset. */
+  readonly session: {
+    token: string | undefined
+    practice?: Practice
+    /** A manager has given her password during a standstill. */
+    unlocked?: { username: string; until: number }
+  }
+  /** Set by the host for a page of the audience. Nothing that a page sends changes it. */
+  readonly guest: Origin | undefined
+  /** Aborts when the connection ends. */
+  readonly closed: AbortSignal
+}
+
+export function openPage(onClose: () => void, guest?: Origin): Page {
+  const session: Page['session'] = { token: undefined }
+  const closing = new AbortController()
+  return {
+    session,
+    guest,
+    closed: closing.signal,
+    close() {
+      session.token = undefined
+      closing.abort()
+      onClose()
+    },
+  }
+}

@@ -1,0 +1,66 @@
+import type { Topology } from '#shared/computers/topology'
+import { Refusal } from '#shared/contract/refusals'
+import type { Prepared } from '#shared/training/contract'
+import type { Sheet } from '#shared/training/sheet'
+import type { NodeAgent } from '../../cluster/node-agent'
+import type { Told } from '../../data/replica'
+import type { Log } from '../../platform/logging/log'
+import type { Rescue, Restorer } from '../../services/backups/rescue'
+import type { SavedPacks } from '../../services/packs'
+import type { Access } from '../../services/tills/access'
+import type { StatusBoard } from '../../terminal/status'
+import type { OfflineServices, Services, TrainingServices } from '../capabilities'
+
+/** A throw-away terminal on a copy of the house. */
+export interface Practice {
+  readonly status: StatusBoard
+  readonly services: TrainingServices
+  sheetOf(username: string): Told<Sheet>
+}
+
+/** Starts and ends this till's `Practice`. A window is known by the signal that aborts when its connection ends. */
+export interface Training {
+  prepare(real: Services, username: string): Promise<Prepared>
+  /** @returns undefined if that training is over */
+  join(trainingId: string, username: string, closed: AbortSignal): Practice | undefined
+  leave(closed: AbortSignal): void
+}
+
+/** What works while the house's other computers do not answer, and nobody can sign in. */
+export interface Standstill {
+  nodeAgent(): NodeAgent | undefined
+  topology(): Topology
+  /** @throws Refusal `COMPUTERS_REFUSED`, `SIGN_IN_PAUSED` */
+  checkManager(given: { username: string; password: string }): Promise<void>
+  takeOver(by: string): Promise<void>
+  restorer(): Promise<Restorer>
+  packs(): Promise<SavedPacks>
+}
+
+export interface RouterOptions {
+  readonly standstill: Standstill
+  readonly training: Training
+  readonly status: StatusBoard
+  readonly access: Access
+  /** Undefined while the terminal is coming up: most procedures then refuse with `STARTING`. */
+  services(): Services | undefined
+  offlineServices(): Promise<OfflineServices>
+  /** Defined only if this till's own nodes did not start. */
+  rescue(): Rescue | undefined
+  /** Ends the terminal and starts it with what is saved in its folder now. Returns at once. */
+  startAgain(): void
+  /** Whether this till runs the cluster's nodes itself, and shares them with no other computer. */
+  runsNodes(): boolean
+  /** Like `startAgain`, but first moves the venue's data aside. */
+  startEmpty(): void
+  /** Asks the host to end the application. */
+  end(): void
+  log: Log
+}
+
+/** The services, once there are any. @throws Refusal `STARTING` before that. */
+export function running({ services }: Pick<RouterOptions, 'services'>): Services {
+  const up = services()
+  if (!up) throw new Refusal('STARTING', {})
+  return up
+}

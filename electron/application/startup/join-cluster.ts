@@ -1,0 +1,130 @@
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { newId } from '#shared/base/ids'
+import { coded } from '#shared/languages/coded'
+import { keptIn, lastTillFolder } from '../../cluster/data-folder'
+import type { ClusterAccess } from '../../cluster/etcd/access/model'
+import { isFull } from '../../cluster/etcd/model'
+import { createReplica } from '../../data/replica'
+import type { Clock } from '../../platform/clock'
+import { mkdir } from '../../platform/os/file-system'
+import { chooseOwnDir, onAnotherVenue, openRecovery, type Recovery } from '../../services/backups'
+import { answerIntegrityChecks } from '../../services/cluster/integrity-check/answering'
+import { resumeIfRoom } from '../../services/cluster/room'
+import type { Access } from '../../services/tills/access'
+import { createAuditLog } from '../../terminal/audit-log'
+import type { Terminal } from '../../terminal/capability'
+import { enrol, stayEnrolled } from '../../terminal/enrol'
+import { withinFormatVersion } from '../../terminal/format-version'
+import { patient, unlessAborted } from '../../terminal/patience'
+import { keepPresence } from '../../terminal/presence'
+import type { Running } from '../../terminal/running'
+import type { StatusBoard } from '../../terminal/status'
+import { backUpBeforeUpdate } from './back-up-before-update'
+import { type FoundCluster, loadClient } from './find-cluster'
+import type { AppOptions } from './options'
+import { followVoters, untilSelling } from './shared-home'
+
+export interface TerminalOptions extends AppOptions {
+  cluster: FoundCluster
+  clock: Clock
+  status: StatusBoard
+  access: Access
+  /** Aborts when the terminal is closed. */
+  signal: AbortSignal
+  /** Absent in a training, whose house nobody replaces. */
+  startAgain?(): void
+}
+
+/** Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica. */
+export async function joinCluster(
+  options: TerminalOptions,
+  running: Running,
+): Promise<Terminal & { recovery: Recovery }> {
+  const { cluster, access, clock, status, log, signal } = options
+  const patience = patient(options)
+  const { nodeAgent } = cluster
+  if (nodeAgent) {
+    status.starting(coded.start.waiting())
+    void followVoters(nodeAgent, options)
+    await unlessAborted(untilSelling(nodeAgent, signal), signal)
+  } else if (!cluster.nodes) {
+    const { untilAdmitted } = await import('../../terminal/admission')
+    const { inUse, lookForInviter } = access
+    await unlessAborted(untilAdmitted({ access: inUse, lookForInviter, status, log, signal }), signal)
+  }
+  status.starting(coded.start.reading())
+  const lastDir = join(options.dataDir, await lastTillFolder(options.dataDir, options.folder))
+  const seed = (await keptIn(lastDir).terminalId.read()) ?? lastDir
+  const { connect } = await loadClient()
+  const way = cluster.nodes ? { ...access.inUse(), endpoints: cluster.endpoints } : access.inUse()
+  const connection = running.add(connect({ ...way, seed, log }))
+  const move = (to: ClusterAccess) => connection.moveTo({ ...to, isInOrder: to.keeper !== undefined })
+  access.onMoved(move)
+  if (nodeAgent) move(way)
+  const computers = () => cluster.nodeAgent?.state().house.computers ?? []
+  if (cluster.nodes || computers().some(({ isThis, role }) => isThis && role === 'voter'))
+    await unlessAborted(backUpBeforeUpdate(connection, options), signal)
+  // A computer that gets a vote later has not been updated by that.
+  else if (nodeAgent)
+    await keptIn(options.dataDir)
+      .lastVersion.write(options.version)
+      .catch(() => {})
+  const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
+
+  const ownDir = await patience.untilReached(() => chooseOwnDir(connection, options))
+  await mkdir(ownDir, { recursive: true, mode: 0o700 })
+  const { terminalId: id, lastLife } = keptIn(ownDir)
+  const folder = `${hostname()}:${ownDir}`
+  // The folder id is created only when a till joins another cluster, so computers cloned earlier each get their own.
+  const dataFolder = cluster.nodes
+    ? { folder }
+    : { folder, folderId: await keptIn(options.dataDir).folderId() }
+  const terminalId = await patience.untilReached(() =>
+    enrol(connection, { ...dataFolder, id }, clock).catch(async (error: unknown) => {
+      // No other till may be running to do this. A user who may not maintain the cluster waits for one.
+      if (isFull(error)) await resumeIfRoom(connection).catch(() => {})
+      throw error
+    }),
+  )
+  const own = { connection, replica, terminalId, folder, clock, log }
+  await nodeAgent?.ask('describe', { till: terminalId })
+  const presence = {
+    ...own,
+    runsNodes: () => cluster.nodes !== undefined,
+    version: options.version,
+    life: newId(),
+    lastLife,
+    onBeat: status.beat,
+  }
+  running.add(await patience.untilReached(() => keepPresence(presence)))
+  running.atEnd(answerIntegrityChecks(own))
+  await unlessAborted(replica.ready, signal)
+  running.atEnd(
+    onAnotherVenue(replica, () => {
+      // At once, and before any other listener: nothing of this house may be written into that one.
+      connection.close()
+      options.startAgain?.()
+    }),
+  )
+  running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
+  const isOff = (id: string) => computers().some(({ till, isOn }) => till === id && !isOn)
+  const recovery = running.add(await openRecovery({ ...own, ownDir, isOff }))
+  const onRecovering = () => status.starting(coded.start.recovering())
+  await unlessAborted(recovery.untilOver(onRecovering), signal)
+  const guarded = withinFormatVersion(recovery.connection, replica)
+  const auditLog = createAuditLog({ connection: guarded, terminalId, clock, version: options.version })
+  return {
+    terminalId,
+    connection: guarded,
+    replica,
+    auditLog,
+    clock,
+    log,
+    ownDir,
+    running,
+    signal,
+    patience,
+    recovery,
+  }
+}

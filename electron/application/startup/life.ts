@@ -1,0 +1,130 @@
+import { coded, messageIn } from '#shared/languages/coded'
+import { LocalClusterFailure, type LocalClusterReason } from '../../cluster/etcd/local'
+import { systemClock } from '../../platform/clock'
+import { cliCommand } from '../../platform/installation'
+import type { Rescue } from '../../services/backups/rescue'
+import type { Access } from '../../services/tills/access'
+import type { Computer } from '../../terminal/computer'
+import type { Home } from '../../terminal/home'
+import { unlessAborted } from '../../terminal/patience'
+import { Running } from '../../terminal/running'
+import { createStatusBoard, type StatusBoard } from '../../terminal/status'
+import type { Services } from '../capabilities'
+import type { Standstill, Training } from '../router'
+import { findCluster, loadClient } from './find-cluster'
+import { type KeptOfflineServices, keepOfflineServices } from './keep-offline-services'
+import { openAccess } from './open-access'
+import { openStandstill } from './open-standstill'
+import type { AppOptions } from './options'
+import { createTraining } from './training'
+
+/** A terminal from its start until it ends, or is started again on another cluster. */
+export interface Life {
+  readonly status: StatusBoard
+  readonly access: Access
+  readonly training: Training
+  readonly standstill: Standstill
+  readonly offlineServices: KeptOfflineServices
+  /** Undefined while the terminal starts. */
+  services(): Services | undefined
+  /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
+  rescue(): Rescue | undefined
+  runsNodes(): boolean
+  readonly endpoints: Promise<readonly string[]>
+  readonly ready: Promise<void>
+  close(): Promise<void>
+}
+
+/** Failures after which a person must decide what happens to the existing data. */
+const needsDecision: readonly LocalClusterReason[] = ['not-started', 'data-lost']
+
+/** Advice for a headless start, where nobody sees the rescue page. */
+const whatToDo = coded.start.decideOrRestore(cliCommand())
+
+const loadTerminal = () => import('./start-terminal')
+
+/** The services and etcd's client take most of a second to load. That happens while the nodes elect a leader, not before. */
+function loadAhead(): void {
+  // Whoever needs them later gets the failure.
+  void Promise.allSettled([loadClient(), loadTerminal()])
+}
+
+export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'startAgain'>): Life {
+  const { clock = systemClock, onCluster = () => {}, log } = options
+  const running = new Running()
+  const status = running.add(createStatusBoard(clock))
+  const closing = new AbortController()
+  let services: Services | undefined
+  let rescue: Rescue | undefined
+  let home: Home | undefined
+  const access = running.add(
+    openAccess(
+      options,
+      () => services,
+      () => home?.nodeAgent,
+    ),
+  )
+  const standstill = openStandstill(options, {
+    home: () => home,
+    services: () => services,
+    status,
+    clock,
+    running,
+  })
+  const training = createTraining(options)
+  const offlineServices = running.add(keepOfflineServices(options, clock))
+
+  access.onMoved(onCluster)
+  const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(
+    async (failure: unknown) => {
+      const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
+      if (!isForRescue) throw failure
+      if (!options.isAttended)
+        throw new LocalClusterFailure(failure.reason, coded.start.inTurn(messageIn(failure), whatToDo), {
+          cause: failure,
+        })
+      log.error({ 'event.action': 'nodes-not-started', err: failure }, 'somebody has to decide what is done')
+      const { openRescue } = await import('./open-rescue')
+      rescue = running.add(openRescue(options, clock))
+      status.notStarted(messageIn(failure))
+      // Every rescue action restarts the terminal, so this life only waits to be closed.
+      return unlessAborted(new Promise<never>(() => {}), closing.signal)
+    },
+  )
+  const endpoints = cluster.then(found => found.endpoints)
+  // Callers that await `endpoints` get the failure, so it is ignored here.
+  endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
+  const ready = cluster.then(async found => {
+    home = found
+    const parts = { clock, status, access, offlineServices, cluster: found, signal: closing.signal }
+    const { startTerminal } = await loadTerminal()
+    services = await startTerminal({ ...options, ...parts }, running)
+  })
+  ready.catch((error: unknown) => {
+    if (closing.signal.aborted) return
+    log.error({ 'event.action': 'terminal-failed', err: error }, 'the till does not start')
+    // Show the reason on the pages, because no caller may be awaiting `ready`.
+    status.starting(messageIn(error))
+  })
+
+  return {
+    status,
+    access,
+    training,
+    standstill,
+    offlineServices,
+    endpoints,
+    ready,
+    services: () => services,
+    rescue: () => rescue,
+    runsNodes: () => home?.runBy === 'this-till',
+    async close() {
+      closing.abort()
+      services = undefined
+      // The first close drops the connection, so parts that are still starting fail at once. The second closes them.
+      await Promise.all([running.close(), training.close()])
+      await ready.catch(() => {})
+      await running.close()
+    },
+  }
+}

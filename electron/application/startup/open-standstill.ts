@@ -1,0 +1,67 @@
+import { keptIn } from '../../cluster/data-folder'
+import type { Clock } from '../../platform/clock'
+import type { Restorer } from '../../services/backups/rescue'
+import { topologyOf, type Whereabouts } from '../../services/computers/topology'
+import { addressNear } from '../../services/tills/invitations/own-addresses'
+import type { Home } from '../../terminal/home'
+import type { Running } from '../../terminal/running'
+import type { StatusBoard } from '../../terminal/status'
+import type { Services } from '../capabilities'
+import type { Standstill } from '../router'
+import type { AppOptions } from './options'
+
+interface Parts {
+  /** Undefined until the cluster is found. */
+  home(): Home | undefined
+  services(): Services | undefined
+  status: StatusBoard
+  clock: Clock
+  running: Running
+}
+
+/** What works at a till while its house does not answer. Most of it is loaded only when somebody needs it. */
+export function openStandstill(
+  options: AppOptions,
+  { home, services, status, clock, running }: Parts,
+): Standstill {
+  const nodeAgent = () => home()?.nodeAgent
+  let restorer: Promise<Restorer> | undefined
+  let check: Promise<Standstill['checkManager']> | undefined
+
+  function whereabouts(): Whereabouts {
+    const { phase, nodes, nodesAt } = status.current
+    const up = services()
+    const isRevoked = up !== undefined || nodes.some(({ cause }) => cause?.code === 'shut-out')
+    return {
+      runBy: home()?.runBy ?? 'this-till',
+      canSell: phase === 'selling' || phase === 'electing',
+      isSilent: phase === 'no-quorum' || (phase === 'kept-out' && !isRevoked),
+      inviter: options.hosts?.find(host => !/^[\d.]+$/.test(host)),
+      own: up?.terminalId,
+      first: nodesAt?.terminalId,
+      addressNear,
+    }
+  }
+
+  return {
+    nodeAgent,
+    packs: async () => (await import('../../services/packs')).savedPacksIn(options.dataDir),
+    topology: () => topologyOf(nodeAgent()?.state().house, services()?.replica.state, whereabouts()),
+    async checkManager(given) {
+      check ??= import('../../services/computers/managers').then(({ checkingManagers }) =>
+        checkingManagers(keptIn(options.dataDir).managers, clock),
+      )
+      return (await check)(given)
+    },
+    async takeOver(by) {
+      const { takeOver } = await import('../../services/computers/take-over')
+      await takeOver(nodeAgent(), { by, seen: services()?.replica.state.revision, clock })
+    },
+    restorer() {
+      restorer ??= import('./open-rescue').then(async ({ openRestorer }) =>
+        running.add(await openRestorer(options, clock, nodeAgent)),
+      )
+      return restorer
+    },
+  }
+}

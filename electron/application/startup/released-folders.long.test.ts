@@ -1,0 +1,72 @@
+import { readdirSync } from 'node:fs'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createRouterClient } from '@orpc/server'
+import { expect, it, onTestFinished } from 'vitest'
+import type { TerminalClient } from '#shared/contract/index'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
+import { checkBackup } from '../../checks/audit/check-backup'
+import { defaultCacheDir } from '../../cluster/data-folder'
+import { connect } from '../../cluster/etcd/connection'
+import { obtainEtcd } from '../../cluster/etcd/local'
+import { defaultNamespace as namespace } from '../../data/keyspace'
+import { systemClock } from '../../platform/clock'
+import { launchApp } from '../../tools/testing/launched-app'
+import { quietLog as log } from '../../tools/testing/log'
+import { admin, sellSeats } from '../../tools/testing/printing-till'
+import { expectSeason } from '../../tools/testing/released/expect-season'
+import { expectServed } from '../../tools/testing/released/expect-served'
+import type { Expected } from '../../tools/testing/released/make-folder'
+import { released, unpacked } from '../../tools/testing/released/unpacked'
+import { createApp } from '.'
+
+it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
+  'opens the data folder %s whole, backs it up first, and sells on',
+  async name => {
+    const dataDir = await unpacked(name)
+    const { atMs, values, orders, kept, served, season }: Expected = JSON.parse(
+      await readFile(join(dataDir, 'expected.json'), 'utf8'),
+    )
+    // The clock goes on from when the folder was made, so that its event is never over.
+    const agoMs = Date.now() - atMs
+    const clock = { ...systemClock, now: () => Date.now() - agoMs }
+    const app = createApp({ dataDir, nodes: 1, version: '99.0.0', clock, log })
+    onTestFinished(app.close)
+    await app.ready
+    const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
+    onTestFinished(() => keys.close())
+
+    for (const [key, value] of Object.entries(values))
+      expect(JSON.parse((await keys.get(key))?.value ?? '{}'), key).toMatchObject(JSON.parse(value))
+    expect(await auditKeyspace(keys)).toMatchObject({ orders, kept, violations: [] })
+
+    const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
+    await page.session.signIn({ username: admin.username, password: admin.password })
+    for await (const { phase } of await page.reports.state()) if (phase === 'live') break
+    const sql = 'SELECT sum(amount_minor)::INTEGER FROM payments'
+    await expect.poll(async () => (await page.reports.query({ sql })).rows).toEqual([[kept.EUR]])
+    const { lastOrder } = JSON.parse(values['ledger:T01'] ?? '')
+    expect((await sellSeats(page, 19)).order.number).toBe(`T01-${String(lastOrder + 1).padStart(6, '0')}`)
+    if (season) await expectSeason(page, season)
+    if (served) await expectServed(app, page, served)
+
+    const path = join(dataDir, 'updates', 'before-99.0.0.db')
+    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
+    expect(await checkBackup({ path, binary, namespace, credentials: undefined }, log)).toMatchObject({
+      orders,
+      violations: [],
+    })
+  },
+)
+
+it.each(['terminal.json', 'cluster.json', 'ticket-key.json', 'journal.ndjson'])(
+  'refuses a folder whose %s a newer release wrote, leaves the file alone, and says to update',
+  async file => {
+    const dataDir = await unpacked('0.1.0.tgz')
+    await writeFile(join(dataDir, file), '{"v":2}\n')
+    await expect(launchApp(dataDir)).rejects.toThrow(
+      /newer version.*Install that version.*Do not delete or move/,
+    )
+    expect(await readFile(join(dataDir, file), 'utf8')).toBe('{"v":2}\n')
+  },
+)

@@ -1,0 +1,63 @@
+import { resizeCluster } from '../../cluster/etcd/local'
+import { followNodeAgent, foundVenue, type Joined, type NodeAgent } from '../../cluster/node-agent'
+import { instantOf } from '../../platform/clock'
+import type { Access } from '../../services/tills/access'
+import type { Terminal } from '../../terminal/capability'
+import { takeTurn } from '../../terminal/cluster-turn'
+import type { Running } from '../../terminal/running'
+import { statesOf } from '../../terminal/states'
+import type { FoundCluster } from './find-cluster'
+import type { AppOptions } from './options'
+
+type Options = AppOptions & { cluster: FoundCluster; access: Access; signal: AbortSignal }
+
+/** The first computer's node is back long before this. */
+const sellsWithinMs = 30_000
+
+export async function untilSelling(nodeAgent: NodeAgent, signal: AbortSignal): Promise<void> {
+  for await (const { house: topology } of statesOf(nodeAgent, signal)) if (topology.canSell) return
+}
+
+/** Keeps the till's endpoints those of the voters, with the leader's first. */
+export async function followVoters(nodeAgent: NodeAgent, { access, signal }: Options): Promise<void> {
+  for await (const { endpoints } of statesOf(nodeAgent, signal)) access.followVoters(endpoints)
+}
+
+/** Makes a till that sells one of its house's computers. Its pages, sessions and baskets stay. */
+export async function moveIn(joined: Joined, options: Options, running: Running): Promise<NodeAgent> {
+  const { cluster, access } = options
+  const nodeAgent = await access.share(joined, async () => {
+    const nodeAgent = await followNodeAgent({ ...options, keeper: joined.keeper, stays: options.hasWindow })
+    // It ends after the terminal, which needs it to sign off.
+    running.atLast(nodeAgent.close)
+    const { nodes } = cluster
+    Object.assign(cluster, {
+      nodeAgent,
+      nodes: undefined,
+      runBy: 'computers',
+    } satisfies Partial<FoundCluster>)
+    await nodes?.stop()
+    await untilSelling(nodeAgent, AbortSignal.timeout(sellsWithinMs))
+    return nodeAgent
+  })
+  void followVoters(nodeAgent, options)
+  return nodeAgent
+}
+
+/** Shrinks this computer's nodes to one, and hands that to a keeper. @throws Refusal `CLUSTER_BUSY` */
+export async function shareVenue(username: string, terminal: Terminal, options: Options): Promise<NodeAgent> {
+  const { connection, replica, terminalId, clock, running } = terminal
+  const { nodes } = options.cluster
+  if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')
+  const endTurn = await takeTurn(terminal, { terminalId, username, task: 'resize', since: instantOf(clock) })
+  const isSilent = (name: string) => nodes.nodes.some(node => node.name === name && node.pid === undefined)
+  try {
+    await resizeCluster(nodes, connection.care, 1, () => {}, { isSilent })
+    // Without one more write, the node that is left would not know after its restart that it is alone.
+    await connection.confirm()
+    const till = { till: terminalId, name: replica.state.terminals.get(terminalId)?.name }
+    return await moveIn(await foundVenue(options.dataDir, connection.namespace, till), options, running)
+  } finally {
+    await endTurn().catch(() => {})
+  }
+}

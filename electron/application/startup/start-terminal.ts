@@ -1,0 +1,75 @@
+import { isDeepStrictEqual } from 'node:util'
+import { watchHealth } from '../../cluster/etcd/health'
+import type { OpenSites } from '../../services/api'
+import type { Recovery } from '../../services/backups'
+import type { Computer } from '../../terminal/computer'
+import { watchDisk } from '../../terminal/own-disk'
+import type { Running } from '../../terminal/running'
+import { startCapabilities } from '../../terminal/start'
+import { statesOf } from '../../terminal/states'
+import { floors, type Services } from '../capabilities'
+import { joinCluster, type TerminalOptions } from './join-cluster'
+import type { KeptOfflineServices } from './keep-offline-services'
+import { openSites } from './open-sites'
+import { moveIn, shareVenue } from './shared-home'
+
+/** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
+export async function startTerminal(
+  options: TerminalOptions &
+    Pick<Computer, 'restart' | 'startAgain'> & { offlineServices: KeptOfflineServices },
+  running: Running,
+): Promise<Services> {
+  const { dataDir, version, status, access, printers, secrets, restart, startAgain } = options
+  const home = options.cluster
+  const terminal = await joinCluster(options, running)
+  const { connection, replica, terminalId } = terminal
+  const health = running.add(
+    watchHealth({ connection, nameOf: home.nameOf, computers: () => home.nodeAgent?.state().names }),
+  )
+  const fillsDemo = options.demo ?? false
+  const computer: Computer = {
+    dataDir,
+    version,
+    home,
+    share: by => shareVenue(by, terminal, options),
+    stepDown: code => access.rejoin(code).then(startAgain),
+    isInFoyer: options.isWindow ?? false,
+    health,
+    status,
+    fillsDemo,
+    restart,
+    startAgain,
+  }
+  const sites: OpenSites = async settings => openSites(settings, await starting, options)
+  const offlineServices = await options.offlineServices.open(terminal.ownDir)
+  const counter = { ...terminal, ...offlineServices, computer, printers, secrets, openSites: sites }
+  const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)
+  const services = await starting
+
+  status.attach({ health, replica, terminalId })
+  running.add(watchDisk(terminal.ownDir, terminal.log, status.disk)).begin()
+  void showRecoveries(terminal.recovery, options)
+  // Publish the new endpoints when a node is replaced: commands find the cluster through the data folder.
+  let told = connection.endpoints
+  running.atEnd(
+    health.onChange(() => {
+      const { endpoints } = connection
+      if (isDeepStrictEqual(endpoints, told)) return
+      told = endpoints
+      options.onCluster?.({ ...access.inUse(), endpoints })
+    }),
+  )
+  // The reports do not care which node leads.
+  const wayOf = ({ endpoints, credentials } = access.inUse()) => [new Set(endpoints), credentials]
+  let way = wayOf()
+  access.onMoved(() => {
+    if (!isDeepStrictEqual(wayOf(), way)) services.warehouse.connectAnew()
+    way = wayOf()
+  })
+  access.stay({ onShutOut: () => status.keptOut(), moveIn: joined => moveIn(joined, options, running) })
+  return services
+}
+
+async function showRecoveries({ isUnderWay }: Recovery, { status, signal }: TerminalOptions): Promise<void> {
+  for await (const is of statesOf(isUnderWay, signal)) status.recovering(is)
+}

@@ -1,0 +1,90 @@
+import { STATUS_CODES } from 'node:http'
+import { type OpenAPI, OpenAPIGenerator } from '@orpc/openapi'
+import { ZodToJsonSchemaConverter } from '@orpc/zod/zod4'
+import {
+  codesOfReading,
+  codesOfWriting,
+  type ErrorCode,
+  errorCodesOf,
+  statusOfCode,
+} from '#shared/api/http/error-codes'
+import { errorBody } from '#shared/api/http/errors'
+import { type ApiOperation, apiContract, apiOperations } from '#shared/api/http/index'
+import { apiPrefix } from '#shared/api/venue-server'
+import { withNamedSchemas } from './named-schemas'
+
+const idempotencyKey = {
+  name: 'Idempotency-Key',
+  in: 'header',
+  required: true,
+  description: 'A new id, such as a UUID, for each call; the same one for its repetitions within a day.',
+  schema: { type: 'string', minLength: 1, maxLength: 200 },
+} as const
+
+const json = 'application/json'
+const error = { $ref: '#/components/schemas/Error' }
+const capitalised = (name: string) => name.charAt(0).toUpperCase() + name.slice(1)
+
+/** The OpenAPI document, generated from the contract. */
+export async function openApiDocument(version: string): Promise<OpenAPI.Document> {
+  const generator = new OpenAPIGenerator({ schemaConverters: [new ZodToJsonSchemaConverter()] })
+  const {
+    paths: inline = {},
+    components,
+    ...head
+  } = await generator.generate(apiContract, {
+    info: {
+      title: 'TickETCD Box Office',
+      version,
+      description: `The page ${apiPrefix} explains it.`,
+      license: { name: 'MIT', identifier: 'MIT' },
+    },
+    servers: [{ url: apiPrefix }],
+    security: [{ key: [] }],
+    components: { securitySchemes: { key: { type: 'http', scheme: 'bearer' } } },
+    commonSchemas: { Error: { schema: errorBody, strategy: 'output' } },
+  })
+  for (const operation of apiOperations) {
+    const { name, servedBy, method, path, tasks, writes } = operation
+    const described = inline[path]?.[method.toLowerCase() as 'get']
+    if (!described) continue
+    described.description = `For a key whose task is: ${tasks.join(', ')}.`
+    entitle(described.requestBody, `${capitalised(name)}Request`)
+    entitle(described.responses?.[200], `${capitalised(servedBy)}Answer`)
+    described.responses = { ...described.responses, ...errorAnswers(operation) }
+    if (writes) described.parameters = [...(described.parameters ?? []), idempotencyKey]
+  }
+  const { paths, schemas } = withNamedSchemas(inline)
+  return { ...head, paths, components: { ...components, schemas: { ...components?.schemas, ...schemas } } }
+}
+
+/** Names the schema of a JSON body, unless the contract has. */
+function entitle(body: object | undefined, title: string): void {
+  const schema = (body as OpenAPI.ResponseObject | undefined)?.content?.[json]?.schema
+  if (schema && !('$ref' in schema)) schema.title ??= title
+}
+
+/** An answer for each status, with its codes. Calls that add none to the usual ones share a schema. */
+function errorAnswers(operation: ApiOperation) {
+  const all = errorCodesOf(operation)
+  const answers = [...new Set(all.map(statusOfCode))].map(status => {
+    const among = (codes: ErrorCode[]) => codes.filter(code => statusOfCode(code) === status)
+    const codes = among(all)
+    const shared = Object.entries({
+      '': codesOfReading,
+      Writing: codesOfWriting,
+      NotFound: ['NOT_FOUND' as const],
+    })
+    const [owner] = shared.find(([, usual]) => `${among(usual)}` === `${codes}`) ?? [operation.servedBy]
+    const schema = {
+      title: `${capitalised(owner)}Error${status}`,
+      allOf: [error, { type: 'object', properties: { code: { type: 'string', enum: codes } } }],
+    }
+    return [
+      status,
+      { description: `${STATUS_CODES[status]}: ${codes.join(', ')}.`, content: { [json]: { schema } } },
+    ]
+  })
+  const other = { description: 'The call was refused, or failed.', content: { [json]: { schema: error } } }
+  return { ...Object.fromEntries(answers), default: other }
+}

@@ -1,0 +1,57 @@
+import type { IncomingMessage } from 'node:http'
+import { TLSSocket } from 'node:tls'
+import { apiPrefix } from '#shared/api/venue-server'
+import type { Log } from '../../../platform/logging/log'
+import { pathOf, type Site } from '../../../services/api/server/site'
+import { createApi } from '../../../services/api/service'
+import { freeToAll } from '../../../services/settings/free-to-all'
+import type { Services } from '../../capabilities'
+import { createApiRouter } from '../../router/api'
+import { serveCalls } from './calls'
+import { apiPage, pagePolicy } from './page'
+import { serveSubscribers } from './subscribers'
+
+/** No answer depends on a cookie or on where the request comes from, so any web page may read what its key allows. */
+const everyAnswer = new Map([
+  ['access-control-allow-origin', '*'],
+  ['cache-control', 'no-store'],
+  ['content-security-policy', pagePolicy],
+  ['referrer-policy', 'no-referrer'],
+  ['x-content-type-options', 'nosniff'],
+])
+
+/** The API on the house's server. Only its page and its OpenAPI document need no key. */
+export function openApiSite(services: Services, log: Log): Site {
+  const { replica } = services
+  const { terminalId, version } = services.welcome()
+  const api = createApi({ ...services, terminalId, log, freeToAll: () => freeToAll(replica.state) })
+  const call = serveCalls(createApiRouter(services, api, log), api)
+  const subscribers = serveSubscribers(api, replica)
+  let document: Promise<string> | undefined
+  const generate = async () => JSON.stringify(await (await import('./document')).openApiDocument(version))
+
+  return {
+    serves: path => path === apiPrefix || path.startsWith(`${apiPrefix}/`),
+    async request(request, response) {
+      response.setHeaders(everyAnswer)
+      const path = pathOf(request).slice(apiPrefix.length)
+      if (path === '' || path === '/')
+        response.setHeader('content-type', 'text/html; charset=utf-8').end(apiPage(addressOf(request)))
+      else if (path === '/openapi.json') {
+        document ??= generate()
+        response.setHeader('content-type', 'application/json').end(await document)
+      } else await call(request, response)
+    },
+    upgrade: subscribers.upgrade,
+    close() {
+      subscribers.close()
+      return api.close()
+    },
+  }
+}
+
+/** Where the reader has reached the API. It goes into a script, so a name with other characters is not taken. */
+function addressOf({ headers: { host = '' }, socket }: IncomingMessage): string {
+  const name = /^[\w.:[\]-]+$/.test(host) ? host : `${socket.localAddress}:${socket.localPort}`
+  return `${socket instanceof TLSSocket ? 'https' : 'http'}://${name}${apiPrefix}`
+}

@@ -1,0 +1,61 @@
+import type { IncomingMessage, RequestListener } from 'node:http'
+import { hostProof } from '#shared/base/host-proof'
+import type { Log } from '../../../platform/logging/log'
+import type { Access } from './access'
+import type { PageFiles } from './page-files'
+import { SECURITY_HEADERS } from './security-headers'
+
+/** Serves the page's files, and nothing else. If the page sends a challenge, adds the proof that this is its till. */
+export function serveFiles(files: PageFiles, access: Access, log: Log): RequestListener {
+  return async (request, response) => {
+    const { status, headers, body } = await answer(request)
+    response.writeHead(status, { ...SECURITY_HEADERS, 'content-length': body.length, ...headers })
+    response.end(request.method === 'HEAD' ? undefined : body)
+  }
+
+  async function answer({ method, headers, url = '' }: IncomingMessage): Promise<Answer> {
+    const denial = access.toFiles(headers)
+    if (denial) {
+      log.warn({ 'event.action': 'request-denied', 'event.reason': denial }, 'a request was turned away')
+      return empty(403)
+    }
+    if (method !== 'GET' && method !== 'HEAD') return empty(405, { allow: 'GET, HEAD' })
+    // The path is not decoded: it must match an entry in the list of files exactly.
+    const address = url.split('?', 1)[0] ?? ''
+    const file = await files.get(address)
+    if (!file) return address === '/' ? beingReplaced : empty(404)
+    try {
+      const body = await file.read()
+      const proof = access.proofFor(headers)
+      return {
+        status: 200,
+        headers: {
+          'content-type': file.contentType,
+          'cache-control': file.cacheControl,
+          ...(proof && { [hostProof.proofHeader]: proof }),
+        },
+        body,
+      }
+    } catch (error) {
+      log.error({ 'event.action': 'page-file-unreadable', err: error }, 'a file of the page cannot be read')
+      return address === '/' ? beingReplaced : empty(500)
+    }
+  }
+}
+
+interface Answer {
+  status: number
+  headers: Record<string, string>
+  body: Buffer
+}
+
+/** The response while a build has removed the old files and not yet written the new ones. The browser retries. */
+const beingReplaced: Answer = {
+  status: 503,
+  headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', refresh: '1' },
+  body: Buffer.from('TickETCD Box Office is being updated. This page reloads in a moment.'),
+}
+
+function empty(status: number, headers: Record<string, string> = {}): Answer {
+  return { status, headers, body: Buffer.alloc(0) }
+}

@@ -1,0 +1,59 @@
+import type { IncomingHttpHeaders } from 'node:http'
+import { WebSocketServer } from 'ws'
+import type { Log } from '../../platform/logging/log'
+import type { Site } from '../../services/api/server/site'
+import type { Services } from '../capabilities'
+import { audiencePages } from '../router/audience'
+import { servePages } from '../router/serve'
+import { deviceAddress } from './device-address'
+import type { Access } from './serving/access'
+import { keepAlive } from './serving/keep-alive'
+import { forAudience, type PageFiles } from './serving/page-files'
+import { serveFiles } from './serving/serve-files'
+import { refuse, serveSockets } from './serving/serve-sockets'
+
+/** How many pages may be open: of one device, and of all. */
+const pagesAtMost = { ofOne: 4, ofAll: 200 }
+/** A hundred seats, chosen one by one, fit. */
+const messageBytesMax = 64 * 1024
+/** A phone that has left the house counts as away after twice this time at most. */
+const pingEveryMs = 15_000
+
+const isOwnPage = ({ host, origin }: IncomingHttpHeaders) =>
+  origin === `http://${host}` || origin === `https://${host}`
+
+/** Whoever reaches the server may look. Only the window's own page may connect, and no page of another site. */
+const access: Access = {
+  toFiles: () => undefined,
+  toSocket: headers => (isOwnPage(headers) ? undefined : 'wrong-origin'),
+  proofFor: () => undefined,
+}
+
+/** The audience's window for browsers in the house's network. */
+export function windowSite(services: Services, files: PageFiles, log: Log): Site {
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
+  const pagesOf = audiencePages(services, log)
+  const addresses = new Map<unknown, string>()
+  const stopPinging = keepAlive(sockets, pingEveryMs)
+  return {
+    serves: path => !path.startsWith('/api/'),
+    request: serveFiles(forAudience(files), access, log),
+    upgrade(request, socket, head) {
+      const address = deviceAddress(
+        request.socket.remoteAddress ?? '',
+        request.headersDistinct['x-forwarded-for'],
+      )
+      const own = [...addresses.values()].filter(other => other === address)
+      if (own.length >= pagesAtMost.ofOne || addresses.size >= pagesAtMost.ofAll) return refuse(socket, 429)
+      addresses.set(socket, address)
+      socket.once('close', () => addresses.delete(socket))
+      serveSockets(
+        sockets,
+        access,
+        servePages(pagesOf({ at: 'network', address }), log),
+        log,
+      )(request, socket, head)
+    },
+    close: stopPinging,
+  }
+}

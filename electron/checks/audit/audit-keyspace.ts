@@ -1,0 +1,108 @@
+import type { LeftOpen } from '#shared/backups/left-open'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace, type StoredShown } from '../../data/keyspace'
+import type { GiveWay } from './giving-way'
+import { findLeasesOver } from './leases-over'
+import { readingInto } from './reading'
+import { type Facts, noFacts } from './reading/facts'
+import { leftOpenOf } from './reading/restore-notes'
+import { type Violation, violationsOf } from './rule'
+import { keyspaceRules } from './rules'
+
+/** What an audit found. */
+export interface AuditResult {
+  /** The revision at which everything was read. */
+  revision: number
+  keys: number
+  /** How long reading and checking took. */
+  seconds: number
+  /** Tombstones of tries that were given up are not counted. */
+  orders: number
+  claims: number
+  baskets: number
+  /** How many order, receipt and invoice numbers the terminals have issued. */
+  numbers: number
+  /** Audit records. */
+  records: number
+  purchases: number
+  /** Payments less refunds of all sold orders, by currency, in minor units. The reports show the same sums. */
+  kept: Record<string, number>
+  violations: Violation[]
+  /** `populate` runs or was stopped, which explains violations among its orders. */
+  isHalfFilled?: boolean
+  /** Absent for a backup: the cluster that it is tried in is new to every till. */
+  leftOpen?: LeftOpen | undefined
+}
+
+/** How a caller follows an audit, and slows it down. */
+export interface AuditPace {
+  /** Called after each page with the number of keys read so far, and of all keys. */
+  onProgress?(keys: number, total: number): void
+  giveWay?: GiveWay | undefined
+}
+
+/**
+ * Reads the whole namespace at one revision (default: the newest) and checks every rule. It shares only key names and
+ * value schemas with the code that wrote the data. It needs less than a kilobyte of memory per key.
+ * @throws ClusterFailure `compacted` when the cluster has forgotten that revision.
+ */
+export async function auditKeyspace(
+  connection: Connection,
+  options: AuditPace & {
+    revision?: number | undefined
+    /** What terminals show at that revision. */
+    shown?: readonly StoredShown[]
+  } = {},
+): Promise<AuditResult> {
+  const startedAt = performance.now()
+  const newest = await connection.range('', '\0', { limit: 1 })
+  const revision = options.revision ?? newest.revision
+  // Every kind of key sorts before '~'.
+  const all = options.onProgress && (await connection.range('', '~', { revision, countOnly: true }))
+  const facts: Facts = { ...noFacts(), shown: options.shown ?? [] }
+  const violations: Violation[] = []
+  const read = readingInto(facts)
+  let keys = 0
+  let isHalfFilled = false
+  const fillingKey = keyspace.config.populate.key()
+  for await (const page of connection.pages('', { revision })) {
+    for (const kv of page.kvs) for (const violation of read(kv)) violations.push(violation)
+    isHalfFilled ||= page.kvs.some(({ key }) => key === fillingKey)
+    keys += page.kvs.length
+    options.onProgress?.(keys, Math.max(keys, all?.count ?? 0))
+    await options.giveWay?.()
+  }
+  facts.leasesOver = await findLeasesOver(connection, facts)
+  for (const rule of keyspaceRules) {
+    for (const violation of violationsOf([rule], facts)) violations.push(violation)
+    await options.giveWay?.()
+  }
+  const seconds = (performance.now() - startedAt) / 1_000
+  const kept: Record<string, number> = {}
+  for (const { currency, keptMinor } of facts.orders.values())
+    kept[currency] = (kept[currency] ?? 0) + keptMinor
+  return {
+    revision,
+    keys,
+    seconds,
+    kept,
+    violations,
+    ...(isHalfFilled && { isHalfFilled }),
+    leftOpen: leftOpenOf(facts, newest.clusterId),
+    orders: facts.orders.size,
+    claims: facts.claims.size,
+    baskets: facts.baskets.size,
+    numbers: numbersGiven(facts),
+    records: recordsIn(facts),
+    purchases: facts.purchases.size,
+  }
+}
+
+const sum = (numbers: Iterable<number>) => [...numbers].reduce((total, n) => total + n, 0)
+const numbersGiven = ({ allSequences }: Facts) =>
+  sum(
+    [...allSequences.values()].map(
+      ({ lastOrder, lastReceipt, lastInvoice }) => lastOrder + lastReceipt + lastInvoice,
+    ),
+  )
+const recordsIn = ({ chains }: Facts) => sum([...chains.values()].map(({ n }) => n))

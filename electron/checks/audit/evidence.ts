@@ -1,0 +1,34 @@
+import type { AuditRecord } from '../../data/keyspace'
+
+/**
+ * Evidence that early releases did not write. The tills of a house are updated one by one, so a rule that needs such
+ * evidence applies to each till from the revision of its first audit record that has it. Add a row for each new rule
+ * that old data cannot meet.
+ */
+const shownBy = {
+  numbers: (record: AuditRecord) => record.numbers !== undefined,
+}
+type Name = keyof typeof shownBy
+
+export class Evidence {
+  /**
+   * The revision from which evidence is due, by name and terminal. 0 if the terminal's first record has the evidence,
+   * Infinity while no record has it.
+   */
+  readonly #since = new Map<string, number>()
+
+  /** Takes each terminal's records in their order. */
+  note(record: AuditRecord, revision: number): void {
+    for (const [name, isShown] of Object.entries(shownBy)) {
+      const key = `${name} ${record.terminalId}`
+      const since = this.#since.get(key)
+      if (since === undefined) this.#since.set(key, isShown(record) ? 0 : Infinity)
+      else if (since === Infinity && isShown(record)) this.#since.set(key, revision)
+    }
+  }
+
+  /** Whether what the terminal wrote at `revision` must have this evidence. */
+  isDue(name: Name, terminalId: string, revision: number): boolean {
+    return revision >= (this.#since.get(`${name} ${terminalId}`) ?? 0)
+  }
+}

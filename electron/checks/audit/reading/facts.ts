@@ -1,0 +1,328 @@
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { keyspace, type StoredShown, type StoredTerminal, slotPart } from '../../../data/keyspace'
+import { Evidence } from '../evidence'
+import { type DrawerFacts, noDrawerFacts } from './drawer-facts'
+
+/** What a line says of the place it is for. */
+export interface Line {
+  eventId: string
+  areaId: string
+  slot: number
+  ticketType: string
+  priceType: string
+}
+
+type Place = Pick<Line, 'eventId' | 'areaId' | 'slot'>
+
+/** A taken slot. A block has no owner unless it is kept for a lost sale; other claims name their owner's key. */
+export type Claim = Place & { leaseId: string | undefined; createRevision: number } & (
+    | { state: 'block'; keptFor: string | undefined }
+    | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
+  )
+
+/** A basket or an order. `keeps` lists the lines whose places it owns now; their claims are in `claimState`. */
+export interface Owner {
+  key: string
+  /** For each line whose price was changed by hand: who approved it, and why. */
+  byHand: readonly ByHand[]
+  claimState: 'hold' | 'reservation' | 'sale'
+  keeps: readonly Line[]
+  currency: string
+}
+
+export interface ByHand {
+  approvedBy: string
+  reason: string
+}
+
+export interface Basket extends Owner {
+  leaseId: string | undefined
+}
+
+export interface Order extends Owner {
+  createRevision: number
+  orderId: string
+  number: string
+  status: string
+  terminalId: string
+  buyer: string | undefined
+  isListedWithoutEvent?: boolean | undefined
+  /** A file gave it prices, which need be in no price list. */
+  hasOldPrices?: boolean
+  startedAt: string
+  totalMinor: number
+  /** The terminal that took the money, and the total before any exchange. */
+  soldBy: string
+  soldForMinor: number
+  /** Payments less refunds; 0 until the order is sold. */
+  keptMinor: number
+  /** All lines of the order, including those whose places it does not keep. */
+  lines: readonly Line[]
+  /** Receipt numbers: each appears once for the payments, and once for each refund that carries it. */
+  receipts: readonly string[]
+  /** The number of the invoice that it is on, paid or not. */
+  invoice: string | undefined
+  /** The steps carried out on the order. Its audit records must match them. */
+  steps: readonly Step[]
+  operations: readonly string[]
+  /** Vouchers that it used. */
+  vouchers: readonly string[]
+  /** Below zero where a card was credited. */
+  giftPayments: readonly { code: string; amountMinor: number }[]
+}
+
+export type Area = { key: string; eventId: string; areaId: string; capacity: number } & (
+  | { kind: 'general-admission' }
+  | { kind: 'seated'; sectionKey: string; sectionVersion: number }
+)
+
+/** A step on an order, with the key of its audit record. */
+export interface Step {
+  recordKey: string
+  action: string
+  operationId: string
+}
+
+/** The fields of a user that other keys must agree with. */
+export interface User {
+  email: string | undefined
+  hasPin: boolean
+  wrongPins: number
+}
+
+/** The last numbers that a terminal had issued when it wrote a record. */
+export interface Given {
+  order: number
+  receipt: number
+  invoice: number
+}
+
+/**
+ * The `audit` record of a sale, or the `lost` record that replaces it for a recovered sale. `total` is unchecked,
+ * because a record's detail has no schema.
+ */
+export interface SaleRecord {
+  key: string
+  terminalId: string
+  total: unknown
+}
+
+/**
+ * Only what the rules need to know of a keyspace at one revision, so that a million keys fit in memory. Maps are
+ * indexed by etcd key unless noted.
+ */
+export interface Facts {
+  /** The currency of each event, by its id. */
+  events: Map<string, string>
+  areas: Map<string, Area>
+  /** The zone of each seat, and the seats that a wheelchair place replaces; both by slot. */
+  sections: Map<string, { version: number; zones: Map<number, string>; insteadOf: Map<number, number[]> }>
+  /** The key of the plan that an event is sold on, by the event's key. */
+  eventPlans: Map<string, string>
+  /** The ids of the events whose guests are still being moved to a new plan. */
+  moving: Set<string>
+  /** The key of the block that a move keeps for a guest, by the key of the claim that the guest still has. */
+  keptSeats: Map<string, string>
+  /** The revision of each event's last move to another plan, by the event's key. */
+  movedAt: Map<string, number>
+  /** The ids of the sections that each version of a layout names. */
+  plans: Map<string, { isDraft: boolean; sectionIds: string[] }>
+  ticketTypes: Map<
+    string,
+    { eventId: string; areaId: string | undefined; zones: string[]; priceTypes: string[] }
+  >
+  claims: Map<string, Claim>
+  /** How many places of an area are held, reserved, sold and blocked; by the area's key. */
+  taken: Map<string, [number, number, number, number]>
+  /** What terminals show at the same revision, where they were asked. */
+  shown: readonly StoredShown[]
+  /** In epoch milliseconds, by event. */
+  eventStarts: Map<string, number>
+  baskets: Map<string, Basket>
+  orders: Map<string, Order>
+  /** The keys of orders that were given up. */
+  tombstones: Set<string>
+  /** The keys of lost sales that nobody has decided about. */
+  undecided: Set<string>
+  /** For what a restore has left open. `cash` is the orders' cash, by shift and currency. */
+  restore: {
+    tills: StoredTerminal[]
+    sales: string[]
+    conflicts: number
+    cash: Map<string, { shift: ShiftMark; currency: string; amountMinor: number }>
+  }
+  /** By terminal. */
+  allSequences: Map<
+    string,
+    { lastOrder: number; lastReceipt: number; lastInvoice: number; lastAudit: number; auditHash: string }
+  >
+  evidence: Evidence
+  /** Where each terminal's chain of audit records ends. */
+  chains: Map<string, ChainEnd>
+  /** By the key of the order that was sold. */
+  sales: Map<string, SaleRecord[]>
+  /** The record that issued a number, and that record's subject; by printed number, such as `T01-R000003`. */
+  numberRecords: Map<string, { key: string; subject: string }>
+  /** Numbers that a terminal skipped after a restore because they are already printed; by terminal. */
+  skipped: Map<string, Skipped[]>
+  /** Records of steps on orders, by key. */
+  steps: Map<string, { subject: string; action: string; operationId: string }>
+  /** From the audit records: manual price changes (as `byHandText`), and three sets of user keys. */
+  pricedByHand: Set<string>
+  pinsSet: Set<string>
+  pinsLastTried: Set<string>
+  /** The hash of each closed month's lines by its key, and the audit records that closed a month. */
+  months: Map<string, string | undefined>
+  monthRecords: { key: string; subject: string; hash: string | undefined }[]
+  customersMade: Set<string>
+  /** Price types that a ticket type had once, by its key. */
+  pricesRemoved: Map<string, string[]>
+  /** By key; only users with an e-mail address, a PIN or wrong PIN tries. */
+  users: Map<string, User>
+  /** The owner of each e-mail address. */
+  addresses: Map<string, string>
+  /** The keys that messages need in the outbox, each with its message's key, and the keys that are there. */
+  outbox: { needed: Map<string, string>; found: Set<string> }
+  /** Each end of a household's or a merge's link: its user's key, and that of the user whom it names. */
+  links: Map<string, { from: string; to: string; back: string }>
+  /** The keys of erased customers that still have personal data. */
+  halfErased: string[]
+  /** The key of the order, by the key that says when its invoice's address goes. */
+  keptInvoices: Map<string, string>
+  /** What each purchase says, as `purchaseText` puts it. */
+  purchases: Map<string, string>
+  /** The id of the order that each wish was offered, by the wish's key. */
+  offers: Map<string, string>
+  /** The ids of the orders that windows have left to the counter. */
+  leftOrders: string[]
+  /** The keys of the blocks that places were taken from, each with its event's id. */
+  lent: Map<string, string>
+  /** The id of the order that each envelope and each blank ticket names, by key. */
+  papers: Map<string, string>
+  /** By code. */
+  vouchers: Map<string, { uses: number; maxUses: number | undefined }>
+  gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
+  /** The gift cards that paid orders have and did not give back. */
+  giftsSold: { key: string; code: string; priceMinor: number }[]
+  drawers: DrawerFacts
+  /** The ids of the imports that were taken back. */
+  importsTakenBack: string[]
+  /** Expired leases that still have keys. */
+  leasesOver: Set<string>
+}
+
+/** The last record of a chain so far. */
+export interface ChainEnd {
+  key: string
+  createRevision: number
+  n: number
+  hash: string
+  given: Given
+}
+
+/** A range of numbers of one kind, both ends included. */
+export interface Skipped {
+  kind: keyof Given
+  from: number
+  to: number
+}
+
+export const nothingGiven: Given = { order: 0, receipt: 0, invoice: 0 }
+
+/** A manual price change as text, for matching a line with its audit record. */
+export const byHandText = ({ approvedBy, reason }: ByHand) => JSON.stringify([approvedBy, reason])
+
+export function noFacts(): Facts {
+  return {
+    events: new Map(),
+    areas: new Map(),
+    sections: new Map(),
+    eventPlans: new Map(),
+    moving: new Set(),
+    keptSeats: new Map(),
+    movedAt: new Map(),
+    plans: new Map(),
+    ticketTypes: new Map(),
+    claims: new Map(),
+    taken: new Map(),
+    shown: [],
+    eventStarts: new Map(),
+    baskets: new Map(),
+    orders: new Map(),
+    tombstones: new Set(),
+    undecided: new Set(),
+    restore: { tills: [], sales: [], conflicts: 0, cash: new Map() },
+    allSequences: new Map(),
+    evidence: new Evidence(),
+    chains: new Map(),
+    sales: new Map(),
+    numberRecords: new Map(),
+    skipped: new Map(),
+    steps: new Map(),
+    pricedByHand: new Set(),
+    pinsSet: new Set(),
+    pinsLastTried: new Set(),
+    months: new Map(),
+    monthRecords: [],
+    customersMade: new Set(),
+    pricesRemoved: new Map(),
+    users: new Map(),
+    addresses: new Map(),
+    outbox: { needed: new Map(), found: new Set() },
+    links: new Map(),
+    halfErased: [],
+    keptInvoices: new Map(),
+    offers: new Map(),
+    purchases: new Map(),
+    leftOrders: [],
+    lent: new Map(),
+    papers: new Map(),
+    vouchers: new Map(),
+    gifts: new Map(),
+    giftsSold: [],
+    drawers: noDrawerFacts(),
+    importsTakenBack: [],
+    leasesOver: new Set(),
+  }
+}
+
+export function claimKeyOf({ eventId, areaId, slot }: Place): string {
+  return keyspace.claim.key(eventId, areaId, slotPart(slot))
+}
+
+/** Whether a guest only still has this claim because the move that keeps another seat for them is not finished. */
+export function isLeaving({ keptSeats, claims, moving }: Facts, key: string, claim: Claim): boolean {
+  const block = claims.get(keptSeats.get(key) ?? '')
+  const isOfOrder = claim.state === 'sale' || claim.state === 'reservation'
+  return isOfOrder && block !== undefined && moving.has(claim.eventId)
+}
+
+export function ownerAt(facts: Facts, key: string): Owner | undefined {
+  return facts.baskets.get(key) ?? facts.orders.get(key)
+}
+
+export function* ownersOf(facts: Facts): Generator<Owner> {
+  yield* facts.baskets.values()
+  yield* facts.orders.values()
+}
+
+/** The zone of the seat at a place of a seated area; undefined when there is no such seat, or no such section. */
+export function zoneAt(facts: Facts, area: Area, slot: number): string | undefined {
+  return area.kind === 'seated' ? facts.sections.get(area.sectionKey)?.zones.get(slot) : undefined
+}
+
+/** What a purchase must say of its order, in a form that can be compared. */
+export function purchaseText(summary: {
+  number: string
+  status: string
+  at: string
+  totalMinor: number
+  currency: string
+  tickets: readonly { ticketType: string; priceType: string; quantity: number }[]
+}): string {
+  const { number, status, at, totalMinor, currency } = summary
+  const tickets = summary.tickets.map(
+    ({ ticketType, priceType, quantity }) => `${quantity} ${ticketType} ${priceType}`,
+  )
+  return [number, status, at, totalMinor, currency, ...tickets.sort()].join(', ')
+}

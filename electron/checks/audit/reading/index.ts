@@ -1,0 +1,57 @@
+import type { KeyValue } from '../../../cluster/etcd/model'
+import { type Claim, type Decoded, isOfLaterKind, keyspace, kindOf } from '../../../data/keyspace'
+import { type Violation, violationsOf } from '../rule'
+import { rawRules, valueRules } from '../rules'
+import { auditLogNotes } from './audit-log-notes'
+import { drawerNotes } from './drawer-notes'
+import { entryNotes } from './entry-notes'
+import type { Facts } from './facts'
+import { mailNotes } from './mail-notes'
+import { createNotebook } from './notes'
+import { restoreNotes } from './restore-notes'
+import { sellingNotes } from './selling-notes'
+import { signatureNotes } from './signature-notes'
+import { venueNotes } from './venue-notes'
+
+const notes = new Map([
+  ...venueNotes,
+  ...sellingNotes,
+  ...auditLogNotes,
+  ...drawerNotes,
+  ...entryNotes,
+  ...signatureNotes,
+  ...mailNotes,
+  ...restoreNotes,
+])
+
+/**
+ * Reads values one after another, in the order of their keys, into `facts`.
+ * @returns a function that takes the next value and yields the violations visible in that value alone.
+ */
+export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<Violation> {
+  const book = createNotebook(facts)
+  return function* ({ key, value: text, leaseId, createRevision }) {
+    const kind = kindOf(key)
+    if (!kind && isOfLaterKind(text)) return
+    const decoded = kind?.decode(text)
+    yield* violationsOf(rawRules, { key, decoded })
+    if (kind?.name === keyspace.claim.name) noteTaken(facts, key, decoded as Decoded<Claim>)
+    if (!kind || !decoded?.ok) return
+    const read = { key, parts: kind.parts(key) ?? [], text, value: decoded.value, leaseId, createRevision }
+    const wrong = [...violationsOf(valueRules, { ...read, kind })]
+    yield* wrong
+    // Skip malformed keys: a claim under such a key is never looked up, so it claims nothing.
+    if (!wrong.some(({ rule }) => rule === 'key-form')) yield* notes.get(kind.name)?.(read, book) ?? []
+  }
+}
+
+const takenAs = { hold: 0, reservation: 1, sale: 2, block: 3 } as const
+
+/** Counts every claim, even one that the rules cannot use: an unreadable claim takes its slot like a block. */
+function noteTaken({ taken }: Facts, key: string, claim: Decoded<Claim>): void {
+  const [eventId = '', areaId = ''] = keyspace.claim.parts(key) ?? []
+  const areaKey = keyspace.area.key(eventId, areaId)
+  const counts = taken.get(areaKey) ?? [0, 0, 0, 0]
+  taken.set(areaKey, counts)
+  counts[takenAs[claim.ok ? claim.value.state : 'block']] += 1
+}

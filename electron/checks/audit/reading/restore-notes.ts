@@ -1,0 +1,47 @@
+import { awaitedTills, isGivenUp, tillName } from '#shared/backups/awaited'
+import type { LeftOpen } from '#shared/backups/left-open'
+import type { Order } from '#shared/orders/order'
+import { keyspace } from '../../../data/keyspace'
+import { markText } from './drawer-facts'
+import type { Facts } from './facts'
+import { type NamedNote, noteOf } from './notes'
+
+export const restoreNotes: NamedNote[] = [
+  noteOf(keyspace.terminal, ({ value }, { facts }) => {
+    facts.restore.tills.push(value)
+  }),
+
+  noteOf(keyspace.conflict, ({ value }, { facts }) => {
+    if (!value.settled) facts.restore.conflicts++
+  }),
+]
+
+/** A sale that was brought back has no posting if its shift was lost, so only its order tells of the cash. */
+export function noteShiftCash({ payments, refunds, currency }: Order, { restore: { cash } }: Facts): void {
+  const moved = [...payments, ...refunds.map(own => ({ ...own, amountMinor: -own.amountMinor }))]
+  for (const { method, shift, receipt, amountMinor } of moved) {
+    if (method !== 'cash' || !shift || receipt === undefined) continue
+    const name = `${markText(shift)} ${currency}`
+    cash.set(name, { shift, currency, amountMinor: amountMinor + (cash.get(name)?.amountMinor ?? 0) })
+  }
+}
+
+export function leftOpenOf({ restore, drawers }: Facts, clusterId: string): LeftOpen {
+  const shifts = new Set(drawers.shifts.map(markText))
+  const skipped = (series: string) =>
+    drawers.skipped
+      .flatMap(({ of, from, to }) => (of === series ? { from, to } : []))
+      .sort((a, b) => a.from - b.from)
+  return {
+    tills: awaitedTills(restore.tills, clusterId).map(tillName),
+    sales: restore.sales,
+    conflicts: restore.conflicts,
+    skippedZ: skipped('lastZ'),
+    skippedMovements: skipped('lastMovement'),
+    skippedPapers: restore.tills.flatMap(till => till.skippedPapers?.upTo ?? []),
+    lostTills: restore.tills.filter(isGivenUp).map(tillName),
+    strayCash: [...restore.cash.values()]
+      .filter(({ shift, amountMinor }) => amountMinor !== 0 && !shifts.has(markText(shift)))
+      .map(own => ({ ...own, shift: own.shift.number })),
+  }
+}

@@ -1,0 +1,162 @@
+import { coded } from '#shared/languages/coded'
+import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
+import type { Order } from '#shared/orders/order'
+import { keyspace } from '../../../data/keyspace'
+import type { Facts, Skipped } from '../reading/facts'
+import type { Read } from '../reading/read'
+import type { Finding, Rule } from '../rule'
+
+/** `T03-000123`: the till, and the number of its order. */
+const orderNumberForm = /^(.+)-((?!0+$)\d{6,})$/
+/** `T03-R000123`: the till, and the number of its receipt. */
+const receiptForm = /^(.+)-R((?!0+$)\d{6,})$/
+
+/** `T03-I000012`: the till, and the number of its invoice. */
+const invoiceForm = /^(.+)-I((?!0+$)\d{6,})$/
+
+const orderNumber: Rule<Read<Order>> = {
+  name: 'order-number',
+  *findings({ key, value: { number, terminalId } }) {
+    if (orderNumberForm.exec(number)?.[1] !== terminalId)
+      yield { keys: [key], detail: coded.finding.orderNumberWrong(number, terminalId) }
+  },
+}
+
+const invoiceNumber: Rule<Read<Order>> = {
+  name: 'invoice-number',
+  *findings({ key, value: { invoice, terminalId } }) {
+    if (invoice && invoiceForm.exec(invoice.number)?.[1] !== terminalId)
+      yield { keys: [key], detail: coded.finding.invoiceNumberWrong(invoice.number, terminalId) }
+  },
+}
+
+const reservationEnd: Rule<Read<Order>> = {
+  name: 'reservation-end',
+  *findings({ key, value: { status, reservedUntil, invoice } }) {
+    if (invoice && reservedUntil)
+      yield { keys: [key], detail: coded.finding.invoiceEnds(reservedUntil, invoice.number) }
+    if (status === 'reserved' && !invoice && !reservedUntil)
+      yield { keys: [key], detail: coded.finding.noEnd() }
+  },
+}
+
+const receiptGiven: Rule<Read<Order>> = {
+  name: 'receipt-given',
+  *findings({ key, value: { payments, refunds } }) {
+    const taken = payments.filter(own => own.status === 'captured' && !isElsewhere(own))
+    const returned = refunds.filter(({ status }) => status !== 'due')
+    for (const { receipt = '', amountMinor } of [...taken, ...returned])
+      if (!receiptForm.test(receipt))
+        yield { keys: [key], detail: coded.finding.receiptWrong(amountMinor, receipt) }
+    for (const { status, receipt, amountMinor } of refunds)
+      if (status === 'due' && receipt !== undefined)
+        yield { keys: [key], detail: coded.finding.dueHasReceipt(amountMinor, receipt) }
+  },
+}
+
+/** Checked for each order as it is read. */
+export const numberFormRules = [orderNumber, invoiceNumber, reservationEnd, receiptGiven]
+
+const orderNumbers: Rule<Facts> = {
+  name: 'order-numbers',
+  *findings(facts) {
+    const given = new Numbers()
+    for (const { key, number, terminalId } of facts.orders.values())
+      if (terminalId !== tillElsewhere) given.add(orderNumberForm, number, key)
+    yield* given.findings(facts, 'order', sequences => sequences.lastOrder)
+  },
+}
+
+const receiptNumbers: Rule<Facts> = {
+  name: 'receipt-numbers',
+  *findings(facts) {
+    const given = new Numbers()
+    for (const { key, receipts } of facts.orders.values())
+      for (const receipt of receipts) given.add(receiptForm, receipt, key)
+    yield* given.findings(facts, 'receipt', sequences => sequences.lastReceipt)
+  },
+}
+
+const invoiceNumbers: Rule<Facts> = {
+  name: 'invoice-numbers',
+  *findings(facts) {
+    const given = new Numbers()
+    for (const { key, invoice } of facts.orders.values())
+      if (invoice !== undefined) given.add(invoiceForm, invoice, key)
+    yield* given.findings(facts, 'invoice', sequences => sequences.lastInvoice)
+  },
+}
+
+export const numberRules = [orderNumbers, receiptNumbers, invoiceNumbers]
+
+type AuditedSequences = Facts['allSequences'] extends Map<string, infer Value> ? Value : never
+
+/** A number with its order's key. Without a key: the skipped numbers from `from` to `n`. */
+interface Given {
+  from: number
+  n: number
+  key?: string
+}
+
+/** Numbers that terminals gave. */
+class Numbers {
+  readonly #byTerminal = new Map<string, Given[]>()
+
+  /** Ignores a `text` that does not match `form`: another rule reports it. */
+  add(form: RegExp, text: string, key: string): void {
+    const [, terminalId, digits] = form.exec(text) ?? []
+    if (terminalId === undefined) return
+    const given = this.#byTerminal.get(terminalId) ?? []
+    this.#byTerminal.set(terminalId, given)
+    given.push({ from: Number(digits), n: Number(digits), key })
+  }
+
+  *findings(
+    { allSequences, skipped }: Facts,
+    what: Skipped['kind'],
+    lastOf: (sequences: AuditedSequences) => number,
+  ): Generator<Finding> {
+    for (const terminalId of new Set([...allSequences.keys(), ...this.#byTerminal.keys()])) {
+      const sequences = allSequences.get(terminalId)
+      const given = this.#byTerminal.get(terminalId) ?? []
+      for (const { kind, from, to } of skipped.get(terminalId) ?? [])
+        if (kind === what) given.push({ from, n: to })
+      given.sort((a, b) => a.from - b.from)
+      yield* gapsIn(given, sequences ? lastOf(sequences) : 0, keyspace.ledger.key(terminalId), what)
+    }
+  }
+}
+
+/** Where `given`, in ascending order, is not 1, 2, 3… `last`. `lastKey` is the key that holds `last`. */
+export function* gapsIn(
+  given: readonly Given[],
+  last: number,
+  lastKey: string,
+  what: Skipped['kind'] | 'shift' | 'movement' | 'Z' | 'signature',
+): Generator<Finding> {
+  const none = (from: number, to: number): Finding => ({
+    keys: [lastKey],
+    detail: coded.finding.numberMissing(
+      coded.term[what](),
+      from === to ? String(from) : coded.finding.range(from, to),
+      last,
+    ),
+  })
+  let reached = 0
+  let before: Given | undefined
+  for (const next of given) {
+    if (next.from > reached + 1 && reached < last) yield none(reached + 1, Math.min(next.from - 1, last))
+    reached = Math.max(reached, next.n)
+    if (next.key === undefined) continue
+    if (before?.key !== undefined && next.n === before.n)
+      yield { keys: [before.key, next.key], detail: coded.finding.numberTwice(coded.term[what](), next.n) }
+    before = next
+  }
+  if (reached < last) yield none(reached + 1, last)
+  const beyond = given.find(({ n }) => n > last)
+  if (beyond)
+    yield {
+      keys: [lastKey, ...(beyond.key === undefined ? [] : [beyond.key])],
+      detail: coded.finding.numbersBeyond(coded.term[what](), reached, last),
+    }
+}

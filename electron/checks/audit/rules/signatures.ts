@@ -1,0 +1,48 @@
+import { createHash } from 'node:crypto'
+import { coded } from '#shared/languages/coded'
+import { keyspace } from '../../../data/keyspace'
+import type { Facts } from '../reading/facts'
+import type { Rule } from '../rule'
+import { gapsIn } from './numbers'
+
+const signaturePaper: Rule<Facts> = {
+  name: 'signature-paper',
+  *findings({ drawers: { signing } }) {
+    for (const { key, terminalId, record, hash } of signing.signatures) {
+      // A sale that is made while the device is being switched on may be signed too.
+      if (record < (signing.since.get(terminalId) ?? 0)) continue
+      const paper = signing.papers.get(key)
+      if (paper?.record !== record || paper.hash !== hash)
+        yield { keys: [key], detail: coded.finding.unrecorded() }
+    }
+  },
+}
+
+const signatureValue: Rule<Facts> = {
+  name: 'signature-value',
+  *findings({ drawers: { signing } }) {
+    for (const { key, terminalId, signed, at, hash } of signing.signatures) {
+      // Only its maker's key can check what a certified device has signed.
+      if (!signed || (signed.hasLegalValue && !signed.serial.startsWith('STAND-IN-'))) continue
+      const text = `STAND-IN-${terminalId}\n${signed.counter}\n${at}\n${hash}`
+      if (signed.value !== createHash('sha256').update(text).digest('hex'))
+        yield { keys: [key], detail: coded.finding.hashWrong() }
+    }
+  },
+}
+
+const signatureCounters: Rule<Facts> = {
+  name: 'signature-counters',
+  *findings({ drawers: { signing } }) {
+    const tills = signing.signatures.map(({ terminalId }) => terminalId)
+    for (const till of new Set([...signing.lastCounters.keys(), ...tills])) {
+      const given = signing.signatures
+        .filter(({ terminalId }) => terminalId === till)
+        .flatMap(({ key, signed }) => (signed ? { key, from: signed.counter, n: signed.counter } : []))
+        .sort((a, b) => a.n - b.n)
+      yield* gapsIn(given, signing.lastCounters.get(till) ?? 0, keyspace.signer.key(till), 'signature')
+    }
+  },
+}
+
+export const signatureRules = [signaturePaper, signatureValue, signatureCounters]

@@ -1,0 +1,79 @@
+import { coded } from '#shared/languages/coded'
+import type { Aggregate, Decoded } from '../../../data/keyspace'
+import type { Read } from '../reading/read'
+import type { Rule } from '../rule'
+
+/** A key that has not been checked yet. */
+export interface Raw {
+  key: string
+  /** Undefined when the key is of no known kind. */
+  decoded: Decoded<unknown> | undefined
+}
+
+const unknownKey: Rule<Raw> = {
+  name: 'unknown-key',
+  *findings({ key, decoded }) {
+    if (!decoded) yield { keys: [key], detail: coded.finding.unknownKind() }
+  },
+}
+
+const unreadableValue: Rule<Raw> = {
+  name: 'unreadable-value',
+  *findings({ key, decoded }) {
+    if (decoded && !decoded.ok) yield { keys: [key], detail: `${decoded.problem}: ${decoded.detail}` }
+  },
+}
+
+/** Checked before a value is used. */
+export const rawRules = [unknownKey, unreadableValue]
+
+/** A value that can be read, and its kind. */
+export type Typed = Read<unknown> & { kind: Aggregate }
+
+const keyForm: Rule<Typed> = {
+  name: 'key-form',
+  *findings({ key, kind, parts }) {
+    const { digits } = kind.traits
+    const last = parts.at(-1) ?? ''
+    if (digits !== undefined && !(last.length === digits && /^\d+$/.test(last)))
+      yield { keys: [key], detail: coded.finding.digitsWrong(last, digits) }
+    else if (kind.key(...parts) !== key)
+      yield { keys: [key], detail: coded.finding.otherForm(kind.key(...parts)) }
+  },
+}
+
+const keyAndValue: Rule<Typed> = {
+  name: 'key-and-value',
+  *findings({ key, kind, parts, value }) {
+    for (const field of kind.traits.repeats) {
+      const index = kind.partNames.indexOf(field)
+      const named = (value as Record<string, unknown>)[field]
+      const part = typeof named === 'number' ? Number(parts[index]) : parts[index]
+      if (named !== part) yield { keys: [key], detail: coded.finding.fieldIs(field, JSON.stringify(named)) }
+    }
+  },
+}
+
+/** Among claims, only holds do. */
+function endsByItself({ kind, value }: Typed): boolean {
+  return kind.traits.onLease || (kind.name === 'claim' && (value as { state: string }).state === 'hold')
+}
+
+const permanentOnLease: Rule<Typed> = {
+  name: 'permanent-on-lease',
+  *findings(read) {
+    if (read.leaseId !== undefined && !endsByItself(read))
+      yield { keys: [read.key], detail: coded.finding.onLease(read.leaseId) }
+  },
+}
+
+const withoutLease: Rule<Typed> = {
+  name: 'without-lease',
+  *findings(read) {
+    if (read.leaseId === undefined && endsByItself(read))
+      yield { keys: [read.key], detail: coded.finding.onNoLease() }
+  },
+}
+
+/** Checked for each value, whatever its kind. */
+export const valueRules = [keyForm, keyAndValue, permanentOnLease, withoutLease]

@@ -1,0 +1,191 @@
+import type { Movement } from '#shared/drawers/movement'
+import type { Closing } from '#shared/drawers/report'
+import type { Settlement } from '#shared/drawers/settlement'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { type Account, owedAccounts } from '#shared/reports/accounts'
+import type { ClosedMonth } from '../../data/keyspace'
+import { bookedAs, bookedEntries, type Dated, rateOf, wasPaid } from './entries'
+import { goodsEntries, withoutGoods } from './goods'
+import { paidBackIn } from './money'
+import { addTo, type Figures } from './reported'
+
+/*
+ * The second book-keeper's accounts. The booking lines are transfers from one account to another; here each account is
+ * worked out by itself, from what it stands for.
+ */
+
+/** What is booked beside the orders. */
+export interface VenueAccounts {
+  /** When each event begins now. */
+  starts: ReadonlyMap<string, string>
+  movements: readonly Movement[]
+  closings: readonly Closing[]
+  settlements: readonly Settlement[]
+  /** The oldest first. */
+  closedMonths: readonly ClosedMonth[]
+  /** What managers put on gift cards; below zero what they took off. */
+  issuedGifts: readonly { at: string; currency: string; amountMinor: number }[]
+}
+
+/** A debit is above zero. `rate` is that of the tax in the amount. */
+type Line = [day: string, account: Account, minor: number, rate?: number]
+type DayOf = (dated: Dated) => string
+
+/** The balance of each account, day and rate, and what is owed; with `until`, only what was owed after that day. */
+export function accountFigures(
+  orders: readonly Order[],
+  venue: VenueAccounts,
+  { currency, dayOf, until }: { currency: string; dayOf: DayOf; until: string | undefined },
+): Figures {
+  const lines = [
+    ...orders.flatMap(order => [...moneyLines(order, dayOf), ...soldLines(order, venue, dayOf)]),
+    ...venueLines(venue, currency, dayOf),
+    ...countLines(orders, venue, currency, dayOf),
+  ]
+  const figures: Figures = new Map()
+  for (const account of owedAccounts) addTo(figures, 'owed', account, { amount: 0 })
+  for (const [day, account, amount, rate] of withClosed(lines, venue, currency)) {
+    for (const report of until ? [] : (['bookings', 'journal'] as const))
+      addTo(figures, report, [day, account, rate].join(' '), { amount })
+    if (owedAccounts.some(owed => owed === account) && day <= (until ?? day))
+      addTo(figures, 'owed', account, { amount: -amount })
+  }
+  return figures
+}
+
+/** Closed months keep what was stored for them. The day after them gets the rest of what happened until then. */
+function withClosed(lines: Line[], { closedMonths }: VenueAccounts, currency: string): Line[] {
+  const last = closedMonths.at(-1)
+  if (!last) return lines
+  const next = new Date(`${last.month}-01`)
+  next.setUTCMonth(next.getUTCMonth() + 1)
+  const firstOpen = next.toISOString().slice(0, 10)
+  const stored = closedMonths
+    .flatMap(({ books }) => books.filter(own => own.report === 'journal' && own.currency === currency))
+    .flatMap(({ rows }) => rows.map(([day, account, rate, minor]) => [day, account, minor, rate] as Line))
+  return [
+    ...stored,
+    ...stored.map(([, account, minor, ...rate]): Line => [firstOpen, account, -minor, ...rate]),
+    ...lines.map(([day, ...rest]): Line => [day < firstOpen ? firstOpen : day, ...rest]),
+  ]
+}
+
+const ofMethod: Record<string, Account> = {
+  cash: 'cash',
+  card: 'card',
+  transfer: 'bank',
+  gift: 'giftsOwed',
+  donation: 'donations',
+  agency: 'agencies',
+}
+
+/** Money as it came and went, the deposits that the house holds, and what it has to give back. */
+function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
+  const moved = (day: string, method: string, minor: number, roundingMinor = 0): Line[] => [
+    [day, ofMethod[method] ?? 'otherMoney', minor + roundingMinor],
+    [day, 'rounding', -roundingMinor],
+  ]
+  const soldOn = dayOf(bookedAs(order, order.settledAt ?? order.startedAt))
+  const held = (day: string, minor: number): Line[] => [
+    [day, 'deposits', -minor],
+    ...(wasPaid(order) ? [[soldOn, 'deposits', minor] satisfies Line] : []),
+  ]
+  for (const payment of order.payments) {
+    const { method, status, amountMinor, roundingMinor, isDeposit } = payment
+    if (status === 'pending' || status === 'declined' || (method === 'before' && !isDeposit)) continue
+    const day = dayOf(payment)
+    yield* moved(day, method, amountMinor, roundingMinor)
+    if (status === 'captured' && isDeposit) yield* held(day, amountMinor)
+    else if (status !== 'captured' || !wasPaid(order)) yield [day, 'dueBack', -amountMinor]
+    if (status !== 'refunded') continue
+    const backOn = dayOf(paidBackIn(payment, order.steps ?? []) ?? payment)
+    yield* [...moved(backOn, method, -amountMinor), [backOn, 'dueBack', amountMinor] satisfies Line]
+  }
+  for (const refund of order.refunds) {
+    const { method, status, amountMinor, roundingMinor = 0, isDeposit, at, dueSince = at } = refund
+    const dueOn = dayOf(bookedAs(order, dueSince, refund.operationId))
+    if (isDeposit) yield* held(dueOn, -amountMinor)
+    if (status) yield [dueOn, 'dueBack', -amountMinor]
+    if (status === 'due') continue
+    yield* moved(dayOf(refund), method, -amountMinor, -roundingMinor)
+    if (status) yield [dayOf(refund), 'dueBack', amountMinor]
+  }
+}
+
+/** What was sold. A ticket is owed at the price that it was sold for, until it leaves or is performed. */
+function* soldLines(order: Order, { starts }: VenueAccounts, dayOf: DayOf): Generator<Line> {
+  if (!wasPaid(order)) return
+  const soldFor = new Map<TicketLine, number>()
+  for (const { line, tickets, kept, fee, ...dated } of bookedEntries(withoutGoods(order))) {
+    const rate = rateOf(order, line)
+    if (tickets > 0) soldFor.set(line, kept - fee)
+    const [day, performedOn] = [dayOf(dated), dayOf({ at: starts.get(line.eventId) ?? line.eventStart })]
+    const owed = day < performedOn ? tickets * (soldFor.get(line) ?? 0) : 0
+    yield [day, 'fees', -fee, rate]
+    yield [day, 'tickets', fee + owed - kept, rate]
+    yield [day, 'ticketsOwed', -owed, rate]
+    yield [performedOn, 'ticketsOwed', owed, rate]
+    yield [performedOn, 'tickets', -owed, rate]
+  }
+  for (const { what, net, rate, ...dated } of goodsEntries(order))
+    if (rate !== undefined) yield [dayOf(dated), 'articles', -net, rate]
+    else yield [dayOf(dated), what === 'donations' ? 'donations' : 'giftsOwed', -net]
+}
+
+const outside: Partial<Record<Movement['kind'], Account>> = {
+  float: 'cash',
+  takings: 'cash',
+  'no-shift': 'cash',
+  'petty-cash': 'pettyCash',
+  'from-bank': 'transit',
+  'bank-bag': 'transit',
+  promoter: 'promoters',
+}
+const ofDrawer = ({ drawer }: { drawer: number }): Account => (drawer === 0 ? 'safe' : 'cash')
+
+function* venueLines(venue: VenueAccounts, currency: string, dayOf: DayOf): Generator<Line> {
+  const isOurs = (own: { currency: string }) => own.currency === currency
+  for (const { day, kind, from, to, amountMinor } of venue.movements.filter(isOurs)) {
+    const beyond = outside[kind] ?? 'differences'
+    yield [day, from ? ofDrawer(from) : beyond, -amountMinor]
+    yield [day, to ? ofDrawer(to) : beyond, amountMinor]
+  }
+  for (const { at, paidBy, dueMinor } of venue.settlements.filter(isOurs)) {
+    if (paidBy === 'cash') continue
+    yield [dayOf({ at }), 'bank', -dueMinor]
+    yield [dayOf({ at }), 'promoters', dueMinor]
+  }
+  for (const { at, amountMinor } of venue.issuedGifts.filter(isOurs)) {
+    yield [dayOf({ at }), 'giftsOwed', -amountMinor]
+    yield [dayOf({ at }), 'giftsIssued', amountMinor]
+  }
+}
+
+/** What each count found beyond its float, its movements, and the cash that the orders now say it took. */
+function* countLines(
+  orders: readonly Order[],
+  venue: VenueAccounts,
+  currency: string,
+  dayOf: DayOf,
+): Generator<Line> {
+  const inShift = new Map<number | undefined, number>()
+  const add = (shift: Dated['shift'], minor: number) =>
+    inShift.set(shift?.number, (inShift.get(shift?.number) ?? 0) + minor)
+  for (const { from, to, amountMinor } of venue.movements.filter(own => own.currency === currency)) {
+    add(from, -amountMinor)
+    add(to, amountMinor)
+  }
+  for (const { payments, refunds } of orders) {
+    for (const { shift, method, status, amountMinor, roundingMinor = 0 } of payments)
+      if (method === 'cash' && status === 'captured') add(shift, amountMinor + roundingMinor)
+    for (const { shift, method, status, amountMinor, roundingMinor = 0 } of refunds)
+      if (method === 'cash' && status !== 'due') add(shift, -amountMinor - roundingMinor)
+  }
+  for (const { shift, at } of venue.closings) {
+    const countedMinor = shift.counts.at(-1)?.cash[currency] ?? 0
+    const moreMinor = countedMinor - (shift.float[currency] ?? 0) - (inShift.get(shift.number) ?? 0)
+    const day = shift.drawer === 0 ? dayOf({ at }) : shift.day
+    yield [day, ofDrawer(shift), moreMinor]
+    yield [day, 'differences', -moreMinor]
+  }
+}

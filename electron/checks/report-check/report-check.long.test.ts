@@ -1,0 +1,276 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { allEnglish } from '#shared/base/venue-languages'
+import { isRefusal } from '#shared/contract/refusals'
+import { catalogues } from '#shared/languages/all'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { accountNames, accountsOf } from '#shared/reports/accounts'
+import { bookFiles } from '#shared/reports/book-files'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { factsOf } from '../../data/warehouse/facts/order-facts'
+import { type Copy, withCopyNow } from '../../data/warehouse/read-now'
+import { readReport } from '../../data/warehouse/reports/read'
+import { tickets } from '../../data/warehouse/schema/tables'
+import { type Clock, systemClock } from '../../platform/clock'
+import { seededRandom } from '../../services/demo/venue/random'
+import { invoicePaper, receiptPaper } from '../../services/paper/documents/bill'
+import { quietLog } from '../../tools/testing/log'
+import { closeAll, handleCash } from '../../tools/testing/random-shifts'
+import { changeSomehow, sellSome, tradingVenue } from '../../tools/testing/random-trade'
+import { seeds } from '../../tools/testing/seed'
+import { closeShift, openShift } from '../../tools/testing/shifts'
+import { cash, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
+import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
+import { checkCopy, checkFigures } from '.'
+import { accountFigures } from './accounts'
+import { rateOf, ticketEntries, total } from './entries'
+import { includedTax } from './figures'
+import { goodsEntries, withoutGoods } from './goods'
+import { storedAt } from './stored'
+import { taxFigures } from './tax'
+
+const { adultMinor } = smallVenue.hall
+const dayMs = 86_400_000
+const venue = venueForEachTest()
+
+/** Begins at noon, so that no business day ends by itself during a test. */
+function clockFromNoon(days = () => 0): Clock {
+  const aheadMs = dayMs / 2 - (Date.now() % dayMs)
+  return { ...systemClock, now: () => Date.now() + aheadMs + days() * dayMs }
+}
+
+/** Five days at two tills, each day with another tax, fee and rounding, and with shifts for most of the time. */
+async function trade(seed: number): Promise<Order[]> {
+  const random = seededRandom(seed)
+  let day = 0
+  const clock = clockFromNoon(() => day)
+  await venue.keys.txn({ compare: [], success: tradingVenue(random) })
+  const tills = await Promise.all(['T01', 'T02'].map(id => venue.start(id, { clock, version: '0.9.0' })))
+  const orders = new Map<string, Order>()
+  for (; day < 5; day++) {
+    const tax = { name: 'VAT', basisPoints: random.pick([700, 810, 1_900]) }
+    const fee = { name: 'Fee', perTicketMinor: random.pick([75, 100]), currency: random.pick(['EUR', 'CHF']) }
+    const { selling, charges } = keyspace.config
+    const productions = {
+      EUR1: { tax: { name: 'VAT', basisPoints: 700 } },
+      EUR2: { fee: { name: 'Levy', perTicketMinor: day * 33, currency: 'EUR' } },
+      CHF1: { tax: { name: 'VAT', basisPoints: 260 }, fee: { ...fee, perTicketMinor: 2_05 } },
+    }
+    await venue.keys.txn({
+      compare: [],
+      success: [
+        put(charges.key(), charges.encode({ productions: day === 1 ? {} : productions })),
+        put(
+          selling.key(),
+          selling.encode({
+            holdTtlMs: 60_000,
+            correctWithinMs: 9 * dayMs,
+            tax,
+            fee,
+            roundsEuro: day % 2 === 0,
+          }),
+        ),
+      ],
+    })
+    for (let step = 0; step < 30; step++) {
+      const till = random.pick(tills)
+      await till.caughtUp()
+      if (step % 3 === 1) await handleCash(till, random)
+      const act = () =>
+        step % 3 === 0
+          ? sellSome(till, random)
+          : changeSomehow(till, random, random.pick([...orders.values()]))
+      const order = await act().catch(async (error: unknown) => {
+        // No cash goes out of a closed tray, so a shift is started first.
+        if (!isRefusal(error, 'NO_SHIFT')) throw error
+        await handleCash(till, random)
+        return act()
+      })
+      orders.set(order.orderId, order)
+    }
+    await closeAll(tills, random)
+  }
+  return [...orders.values()]
+}
+
+const minorOf = ({ amount }: { amount: string }) =>
+  Number(amount.replace(/\D/g, '')) * (amount.startsWith('−') ? -1 : 1)
+
+/** The tax and the net sum of each rate. The tickets are taxed together, and so are the articles of one rate. */
+function taxLines(order: Order): number[] {
+  const { lines, goods = [] } = order
+  const venueFee = order.fees[0]?.perTicketMinor ?? 0
+  const costOf = ({ priceMinor, offMinor = [], charges }: TicketLine) =>
+    priceMinor && priceMinor - total(offMinor) + (charges ? (charges.fee?.perTicketMinor ?? 0) : venueFee)
+  const rates = new Set([
+    ...lines.map(line => rateOf(order, line)),
+    ...goods.flatMap(({ tax }) => tax?.basisPoints ?? []),
+  ])
+  return [...rates].flatMap(rate => {
+    const sums = [
+      total(lines.filter(line => rateOf(order, line) === rate).map(costOf)),
+      total(goods.map(({ tax, priceMinor }) => (tax?.basisPoints === rate ? priceMinor : 0))),
+    ]
+    const taxMinor = total(sums.map(minor => includedTax(minor, rate)))
+    return [taxMinor, total(sums) - taxMinor]
+  })
+}
+
+/** Adds up the files of Xero and QuickBooks: every journal, each account without tax, and the tax. */
+const expectFilesRight = async ({ store, revision }: Copy) => {
+  const stored = await storedAt(venue.keys, revision)
+  const titles = Object.fromEntries(accountNames.map(name => [name, name]))
+  const chart = { numbers: accountsOf(titles), titles, noTaxName: '' }
+  const taxed = ['ticketsOwed', 'tickets', 'fees', 'articles']
+  for (const currency of ['EUR', 'CHF']) {
+    const orders = stored.orders.filter(order => order.currency === currency)
+    const figures = [
+      ...accountFigures(orders, stored, { currency, dayOf: ({ at }) => at, until: undefined }),
+      ...taxFigures(orders),
+    ]
+    const right = (name: RegExp) => total(figures.flatMap(([key, minor]) => (name.test(key) ? minor : [])))
+    const rows = await readReport(store, 'journal', { from: '1970-01-01', until: '9999-12-31', currency })
+    for (const layout of ['xero', 'quickbooks'] as const) {
+      const lines = bookFiles(layout, rows, { chart, currency, books: catalogues.en })
+        .files.flatMap(({ csv }) =>
+          csv
+            .replace(/"[^"]*"/g, '')
+            .trim()
+            .split('\r\n')
+            .slice(1),
+        )
+        .map(line => line.split(','))
+      const amountOf = (cells: string[]) =>
+        layout === 'xero' ? Number(cells[5]) : Number(cells[3]) - Number(cells[4])
+      const sumOf = (cell = '') =>
+        total(lines.filter(cells => cells.includes(cell)).map(cells => Math.round(amountOf(cells) * 100)))
+      for (const [journal] of lines) expect(sumOf(journal)).toBe(0)
+      for (const name of accountNames.filter(own => ![...taxed, 'tax'].includes(own)))
+        expect(sumOf(name), name).toBe(right(new RegExp(`^journal\t\\S+ ${name} `)))
+      expect(sumOf('ticketsOwed')).toBe(0)
+      expect(sumOf('tax') + right(/\ttax$/)).toBe(0)
+      expect(total(taxed.map(sumOf)) + right(/\tnet$/)).toBe(0)
+    }
+  }
+}
+
+it.each(seeds(20))(
+  'finds every figure of reports, summaries, Z reports, receipts and invoices again in random trade (seed %i)',
+  async seed => {
+    const orders = await trade(seed)
+    const { differences, figures } = await withCopyNow(venue.keys, quietLog, async copy => {
+      await expectFilesRight(copy)
+      return checkCopy(venue.keys, copy)
+    })
+    expect(differences).toEqual([])
+    expect(figures).toBeGreaterThan(300)
+
+    const papers = orders.flatMap(order =>
+      [receiptPaper, invoicePaper].flatMap(paperOf => {
+        const paper = paperOf(order, {
+          name: 'House',
+          timeZone: 'UTC',
+          accent: '',
+          language: 'en' as const,
+          languages: allEnglish,
+        })
+        return paper ? { order, paper } : []
+      }),
+    )
+    for (const { order, paper } of papers) {
+      const grossMinor = minorOf(paper.total)
+      const lines = (names: RegExp) =>
+        total(paper.settlement.filter(({ name }) => names.test(name)).map(minorOf))
+      // The first sum repeats the tickets, and the last one the goods.
+      const adjustments = paper.sums.slice(1, order.goods && -1)
+      expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
+      expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())
+      if (order.status !== 'sold') continue
+      const roundedMinor = total(order.payments.map(({ roundingMinor = 0 }) => roundingMinor))
+      const tickets = ticketEntries(withoutGoods(order)).map(({ kept }) => kept)
+      expect(lines(/^(?!Change|Cash rounding)/) - lines(/^Change/) - roundedMinor).toBe(
+        total([...tickets, ...goodsEntries(order).map(({ net }) => net)]),
+      )
+      if (order.currency === 'CHF') expect(lines(/^Change/) % 5).toBe(0)
+    }
+  },
+  400_000,
+)
+
+it('names the order because of which a figure differs', async () => {
+  const till = await venue.start('T01')
+  const random = seededRandom(1)
+  await venue.keys.txn({ compare: [], success: tradingVenue(random) })
+  await till.caughtUp()
+  const orders: Order[] = []
+  while (orders.length < 6) orders.push(await sellSome(till, random))
+  const order = orders.findLast(own => own.status === 'sold') as Order
+  // A refund without a ticket: the ticket-based reports miss it.
+  const refund = {
+    refundId: 'r',
+    operationId: 'r',
+    method: 'cash' as const,
+    amountMinor: 7,
+    lines: [],
+    at: order.startedAt,
+    by: 'ines',
+    reason: '',
+  }
+  const store = (value: Order) =>
+    venue.keys.txn({
+      compare: [],
+      success: [put(keyspace.order.key(order.orderId), keyspace.order.encode(value))],
+    })
+  await store({ ...order, refunds: [refund] })
+  const { differences } = await checkFigures(venue.keys, quietLog).finally(() => store(order))
+  expect(differences[0]).toMatchObject({
+    report: 'overview',
+    column: 'refunds',
+    says: 0,
+    right: -7,
+    orders: [order.number],
+  })
+})
+
+it('names the booking lines and the debt that a wrong copy would show', async () => {
+  const till = await venue.start('T01', { clock: clockFromNoon() })
+  const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
+  const { order } = await till.selling.sellAtOnce(till.seller, sale)
+  const differences = await withCopyNow(venue.keys, quietLog, async copy => {
+    // A copy that takes every ticket for earned at once.
+    const rows = factsOf(order, copy.momentOf).tickets.map(row => ({ ...row, owed_minor: 0 }))
+    await copy.store.write([{ table: tickets, gone: [order.orderId], rows }])
+    return (await checkCopy(venue.keys, copy)).differences
+  })
+  expect(differences).toContainEqual(
+    expect.objectContaining({ report: 'owed', row: 'ticketsOwed', says: 0, right: adultMinor }),
+  )
+  expect(differences.filter(({ report }) => report === 'bookings')).toHaveLength(4)
+})
+
+it('names a Z report that its orders do not bear out, and a float that came from nowhere', async () => {
+  const till = await venue.start('T01', { clock: clockFromNoon() })
+  const shift = await openShift(till, 1, 100_00)
+  const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
+  const { order } = await till.selling.sellAtOnce(till.seller, sale)
+  await closeShift(till, shift, { EUR: 100_00 + adultMinor })
+  await openShift(till, 1, 100_00)
+  const changed = async (key: string, from: string, to: string) => {
+    const { value = '' } = (await venue.keys.get(key)) ?? {}
+    const store = (text: string) => venue.keys.txn({ compare: [], success: [put(key, text)] })
+    await store(value.replace(from, to))
+    return (await checkFigures(venue.keys, quietLog).finally(() => store(value))).differences
+  }
+  expect(
+    await changed(keyspace.order.key(order.orderId), '"method":"cash"', '"method":"card"'),
+  ).toMatchObject([
+    { report: 'z-report', row: 'Z 1', column: 'expected', says: 100_00 + adultMinor, right: 100_00 },
+    { column: 'cash', says: adultMinor, right: 0 },
+    { column: 'card', says: 0, right: adultMinor },
+  ])
+  expect(await changed('drawer:1', '"float":{"EUR":10000}', '"float":{"EUR":12000}')).toMatchObject([
+    { report: 'drawer', row: `1 on ${shift.day}`, column: 'float', says: 220_00, right: 200_00 },
+  ])
+})

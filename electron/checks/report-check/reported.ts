@@ -1,0 +1,138 @@
+import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
+import { columnsOf, type ReportName } from '#shared/reports/reports'
+import { readReports } from '../../data/warehouse/reports/read'
+import type { Store } from '../../data/warehouse/store'
+import { readDay } from '../../data/warehouse/summary/workbook'
+
+/** Figures by report, row and column, with a tab between these. */
+export type Figures = Map<string, number>
+
+/** The reports of one currency; with `day`, the summary of that day and what was owed after it. */
+export interface Scope {
+  currency: string
+  day?: string
+}
+
+interface Checked {
+  /** The columns that name a row. Rows of one name are added up. */
+  by?: string[]
+  /** The report is read once per event, and the event names its rows. */
+  isOfEvent?: true
+  /** Only the rows that both sides have are compared: the report lists the latest orders, or the events ahead. */
+  isPartial?: true
+}
+
+/** How each report is compared; null for one that cannot be worked out from orders alone. */
+export const checks: Record<ReportName, Checked | null> = {
+  overview: {},
+  'by-day': { by: ['day'] },
+  'by-order': { by: ['day'] },
+  'by-hour': { by: ['weekday', 'hour'] },
+  'by-seller': { by: ['seller'] },
+  'by-terminal': { by: ['terminal'] },
+  'by-event': { by: ['eventId'] },
+  'by-event-type': {},
+  performances: null,
+  'by-production': { by: ['productionId'] },
+  'tickets-by-production': { by: ['productionId', 'priceKey'] },
+  'occupancy-by-production': null,
+  'stock-by-production': null,
+  'attendance-by-production': null,
+  'abandoned-by-production': null,
+  'due-by-production': {},
+  'due-by-date': { by: ['orderId'] },
+  received: { by: ['method'] },
+  'by-time': { by: ['hour'] },
+  'with-comps': { by: ['eventId'] },
+  'by-ticket-type': { by: ['priceKey'] },
+  'by-method': { by: ['method'] },
+  load: { by: ['hour'] },
+  corrections: { by: ['what'], isPartial: true },
+  orders: { by: ['orderId'], isPartial: true },
+  occupancy: { by: ['eventId'], isPartial: true },
+  stock: { by: ['eventId'], isPartial: true },
+  seats: { isOfEvent: true },
+  settlement: { isOfEvent: true },
+  statement: { by: ['eventId'] },
+  'statement-dates': { by: ['eventId'] },
+  'statement-sales': { by: ['price', 'each'] },
+  'statement-cards': { by: ['eventId'] },
+  'statement-holds': null,
+  'due-back': { by: ['orderId'] },
+  'by-goods': { by: ['what'] },
+  donors: null,
+  'by-shift': null,
+  'cash-without-shift': null,
+  'card-payments': null,
+  bookings: { by: ['day', 'account', 'basisPoints'] },
+  journal: { by: ['day', 'account', 'basisPoints'] },
+  tax: { by: ['basisPoints'] },
+  'closed-months': null,
+  owed: { by: ['account'] },
+  safe: null,
+  abandoned: null,
+  customers: { by: ['customerId'] },
+  audience: {},
+  'first-visits': { by: ['productionId'] },
+  attendance: null,
+  'door-exceptions': null,
+  pace: null,
+  runs: null,
+  'run-dates': { by: ['eventId'] },
+  // A day on which only a debt was paid has a row too, and repeats the totals.
+  'run-pace': { by: ['productionId', 'day'], isPartial: true },
+  'run-zones': { by: ['zone'] },
+  'run-prices': { by: ['priceName'] },
+  'run-weekdays': { by: ['playsOn'] },
+  'run-seats': null,
+  'seats-packed': null,
+}
+const checkedNames = (Object.keys(checks) as ReportName[]).filter(name => checks[name])
+
+/** What the reports say. A caller that needs one `report` only names it, which saves reading the others. */
+export async function reported(
+  store: Store,
+  { currency, day, report }: Scope & { report?: ReportName },
+  eventIds: string[],
+): Promise<Figures> {
+  const read = (questions: readonly ReportQuestion[]) => readReports(store, questions, Date.now())
+  if (day) {
+    const summary = (await readDay(read, day)).filter(page => page.currency === currency)
+    const owed = await read([{ names: ['owed'], filter: { from: day, until: day, currency } }])
+    return figuresIn([...summary, ...owed])
+  }
+  const filter = { from: '1970-01-01', until: '9999-12-31', currency }
+  const names = report ? [report] : checkedNames
+  const ofEvent = names.filter(name => checks[name]?.isOfEvent)
+  const pages = await read([
+    ...eventIds.map(eventId => ({ names: ofEvent, filter: { ...filter, eventId } })),
+    { names: names.filter(name => !ofEvent.includes(name)), filter },
+  ])
+  return figuresIn(pages, eventIds)
+}
+
+function figuresIn(pages: readonly ReportPage[], eventIds: string[] = []): Figures {
+  const figures: Figures = new Map()
+  for (const [n, { reports }] of pages.entries())
+    for (const { name, rows } of reports) {
+      const columns = columnsOf(name)
+      const naming = columns.filter(({ key }) => checks[name]?.by?.includes(key))
+      for (const row of rows) {
+        const amounts = Object.fromEntries(columns.map(({ key, at }) => [key, Number(row[at])]))
+        addTo(figures, name, eventIds[n] ?? naming.map(({ at }) => row[at]).join(' '), amounts)
+      }
+    }
+  return figures
+}
+
+export function addTo(
+  figures: Figures,
+  report: ReportName,
+  row: string,
+  amounts: Record<string, number>,
+): void {
+  for (const [column, amount] of Object.entries(amounts)) {
+    const name = [report, row, column].join('\t')
+    figures.set(name, (figures.get(name) ?? 0) + amount)
+  }
+}

@@ -1,0 +1,63 @@
+import { detailOf } from '#shared/contract/actions'
+import type { Place } from '#shared/orders/order'
+import type { Connection } from '../../cluster/etcd/model'
+import { type Decoded, type Deed, keyspace } from '../../data/keyspace'
+
+interface Kind<Value> {
+  prefix(): string
+  decode(text: string): Decoded<Value>
+}
+
+/** What the book-keeper works from, at one revision. It leaves out what cannot be read: the audit reports that. */
+export async function storedAt(connection: Connection, revision: number) {
+  async function read<Value>(kind: Kind<Value>, having = ''): Promise<Value[]> {
+    const values: Value[] = []
+    for await (const { kvs } of connection.pages(kind.prefix(), { revision }))
+      for (const { value } of kvs.filter(kv => kv.value.includes(having))) {
+        const decoded = kind.decode(value)
+        if (decoded.ok) values.push(decoded.value)
+      }
+    return values
+  }
+  const performances = await read(keyspace.event)
+  return {
+    performances,
+    users: await read(keyspace.user),
+    orders: (await read(keyspace.order)).filter(order => order.status !== 'abandoned'),
+    productionIds: new Map(performances.map(own => [own.eventId, own.productionId])),
+    movements: await read(keyspace.movement),
+    closings: await read(keyspace.closing),
+    drawers: await read(keyspace.drawer),
+    settlements: await read(keyspace.settlement),
+    closedMonths: await read(keyspace.closedMonth),
+    starts: new Map(performances.map(({ eventId, start }) => [eventId, start])),
+    programme: {
+      events: performances,
+      areas: await read(keyspace.area),
+      sections: await read(keyspace.section),
+      ticketTypes: await read(keyspace.ticketType),
+      unusable: await unusableAt(connection, revision),
+    },
+    issuedGifts: [
+      ...(await read(keyspace.audit, '"gift-')),
+      ...(await read(keyspace.recovered, '"gift-')).flatMap(({ deed }) => deed ?? []),
+    ].flatMap(issuedGift),
+  }
+}
+
+/** The places under a technical hold. Only a claim's key says which place it is. */
+async function unusableAt(connection: Connection, revision: number): Promise<Place[]> {
+  const places: Place[] = []
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(), { revision }))
+    for (const { key } of kvs.filter(kv => /"kind":"(technical|kill)"/.test(kv.value))) {
+      const [, eventId = '', areaId = '', slot] = key.split(':')
+      places.push({ eventId, areaId, slot: Number(slot) })
+    }
+  return places
+}
+
+function issuedGift(record: Deed) {
+  const { amountMinor, currency } = detailOf(record, 'gift-issued', 'gift-cancelled') ?? {}
+  const sign = record.action === 'gift-issued' ? 1 : -1
+  return amountMinor && currency ? [{ at: record.at, currency, amountMinor: sign * amountMinor }] : []
+}

@@ -1,0 +1,123 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { hasEnded, identifySelf, type ProcessIdentity } from '../../platform/os/processes'
+import { ClaimFiles } from './claim-files'
+import { dataFolderFailure } from './failure'
+import { refuseNewerFolder } from './newer-release'
+import { type RunRecord, readRunning, removeRunRecord, writeRunRecord } from './run-record'
+
+export {
+  type AccessInUse,
+  accessBeforeRestore,
+  accessInUse,
+  putAccessAside,
+  readAccess,
+  removeAccess,
+  writeAccess,
+} from './access-record'
+export { DataFolderFailure, dataFolderFailure, startFailure } from './failure'
+export { hadVenue } from './had-venue'
+export { keptIn } from './kept'
+export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
+export { putVenueAside } from './put-aside'
+export { type RunRecord, readRunning } from './run-record'
+export { fileSecrets, type SecretKeeper } from './secrets'
+export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'
+
+/** The folder is ours until `release`, or until this process ends. */
+export interface OwnedFolder {
+  /** Writes this process's addresses to `run.json`, where later starts look for them. */
+  publish(
+    where: Pick<
+      RunRecord,
+      'address' | 'control' | 'endpoints' | 'namespace' | 'isWindow' | 'isEnding' | 'isLoadingDemo'
+    >,
+  ): Promise<void>
+  release(): Promise<void>
+}
+
+export type ClaimOutcome = { outcome: 'owned'; folder: OwnedFolder } | TakenFolder
+
+/** Another process has the folder. */
+export interface TakenFolder {
+  outcome: 'taken'
+  holder: ProcessIdentity
+  /**
+   * Resolves with the holder's record once it has published its address, and also its endpoints if `wanted` asks for
+   * them. Resolves with `ended` if the holder ends, and with `silent` after `withinMs`. A holder that is ending is
+   * waited for.
+   */
+  found(withinMs: number, wanted?: 'address' | 'endpoints'): Promise<RunRecord | 'ended' | 'silent'>
+}
+
+/**
+ * Claims a data folder for this process, making the folder if need be. Of any number of processes that try at the
+ * same time exactly one owns it; the claim of a process that ended, however it ended, does not count.
+ *
+ * @throws DataFolderFailure with a sentence when the folder cannot be used.
+ */
+export async function claimDataFolder(dataDir: string, host: RunRecord['host']): Promise<ClaimOutcome> {
+  await refuseNewerFolder(dataDir)
+  try {
+    return await claim(dataDir, host)
+  } catch (error) {
+    throw dataFolderFailure(dataDir, error)
+  }
+}
+
+async function claim(dataDir: string, host: RunRecord['host']): Promise<ClaimOutcome> {
+  const self = await identifySelf()
+  const claims = await ClaimFiles.in(dataDir)
+  for (;;) {
+    const before = await claims.highest()
+    if (before?.holder && !(await hasEnded(before.holder))) return taken(dataDir, before.holder)
+    const number = (before?.number ?? 0) + 1
+    if (await claims.take(number, self)) {
+      const folder = await ownedFolder(dataDir, host, self, () => claims.giveBack(number))
+      return { outcome: 'owned', folder }
+    }
+  }
+}
+
+async function ownedFolder(
+  dataDir: string,
+  host: RunRecord['host'],
+  self: ProcessIdentity,
+  giveBack: () => Promise<void>,
+): Promise<OwnedFolder> {
+  let record: RunRecord = { v: 1, ...self, host }
+  let written = writeRunRecord(dataDir, record)
+  await written
+  return {
+    publish(where) {
+      record = { ...record, ...where }
+      // Queue the writes: if two ran at once, the older one might finish last.
+      written = written.catch(() => {}).then(() => writeRunRecord(dataDir, record))
+      return written
+    },
+    async release() {
+      await written.catch(() => {})
+      await removeRunRecord(dataDir)
+      // This write fails on a full disk. The claim then ends with this process.
+      await giveBack().catch(() => {})
+    },
+  }
+}
+
+function taken(dataDir: string, holder: ProcessIdentity): TakenFolder {
+  return {
+    outcome: 'taken',
+    holder,
+    async found(withinMs, wanted = 'address') {
+      const deadline = performance.now() + withinMs
+      while (performance.now() < deadline) {
+        if (await hasEnded(holder)) return 'ended'
+        const record = await readRunning(dataDir)
+        const ofHolder = record?.pid === holder.pid && record.startedAt === holder.startedAt
+        if (ofHolder && !record.isEnding && (record.host === 'desktop' || (record.address && record[wanted])))
+          return record
+        await delay(50)
+      }
+      return 'silent'
+    },
+  }
+}

@@ -1,0 +1,19 @@
+import { join } from 'node:path'
+import { z } from 'zod'
+import { coded } from '#shared/languages/coded'
+import { readJsonFile } from '../../platform/files/json-file'
+import { DataFolderFailure } from './failure'
+
+/**
+ * Without a version check, a till would take newer formats of these files for damage, and would replace the files or
+ * advise the user to.
+ */
+const irreplaceable = ['terminal.json', 'cluster.json', 'access.json', 'invited.json', 'ticket-key.json']
+const newer = z.object({ v: z.number().gt(1) })
+
+/** @throws DataFolderFailure where a newer release has written the folder in a format that this one does not know */
+export async function refuseNewerFolder(dataDir: string): Promise<void> {
+  for (const name of irreplaceable)
+    if (await readJsonFile(join(dataDir, name), newer).catch(() => undefined))
+      throw new DataFolderFailure(coded.start.writtenByNewer(join(dataDir, name)))
+}

@@ -1,0 +1,24 @@
+import type { Log } from '../../../platform/logging/log'
+
+/** Remembers which cluster answers, and notifies listeners when its id changes. */
+export function clusterIdentity(log: Log) {
+  const listeners = new Set<(clusterId: string) => void>()
+  let known: string | undefined
+  return {
+    /** To be called for every answer. */
+    saw(clusterId: string): void {
+      const before = known
+      known = clusterId
+      if (before === undefined || before === clusterId) return
+      log.warn(
+        { 'event.action': 'etcd-cluster-changed', 'etcd.cluster_id': clusterId },
+        'Another cluster answers',
+      )
+      for (const listener of [...listeners]) listener(clusterId)
+    },
+    onChanged(listener: (clusterId: string) => void): () => void {
+      listeners.add(listener)
+      return () => void listeners.delete(listener)
+    },
+  }
+}

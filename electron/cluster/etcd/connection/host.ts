@@ -1,0 +1,143 @@
+import type { Log } from '../../../platform/logging/log'
+import type { Credentials } from '../access/model'
+import { ClusterFailure } from '../model'
+import { CallClient } from './call-client'
+import { classify } from './classify'
+import { clientOptions } from './client'
+import { limits } from './limits'
+import { StreamClient } from './stream-client'
+
+export interface HostOptions {
+  endpoint: string
+  credentials?: Credentials | undefined
+  log: Log
+  /** Asks the host something only a member with a quorum can answer; rejects when it cannot. */
+  probe(host: Host): Promise<unknown>
+  onUsable(): void
+}
+
+/**
+ * One member, with its clients and its circuit breaker. A silent host gets no calls until it answers a probe. So a
+ * frozen member makes only one call time out, and no customer's call is used to find out whether it is back.
+ */
+export class Host {
+  readonly endpoint: string
+  /** The client for calls with a deadline. A missed deadline resets this client's channels. */
+  readonly calls: CallClient
+  #closing = new AbortController()
+  #options: HostOptions
+  #state: 'usable' | 'doubted' | 'broken' | 'closed' = 'usable'
+  #timer: NodeJS.Timeout | undefined
+  #isBusy = false
+
+  constructor(options: HostOptions) {
+    this.#options = options
+    this.endpoint = options.endpoint
+    this.calls = new CallClient(clientOptions(options.endpoint, options.credentials))
+  }
+
+  /**
+   * A separate client for one long stream, because a reset of the shared client would end it. The caller closes it.
+   * @throws ClusterFailure `closed`
+   */
+  clientForStream(): StreamClient {
+    this.closing.throwIfAborted()
+    return new StreamClient(clientOptions(this.endpoint, this.credentials))
+  }
+
+  /** Sends a call that may take minutes over a client of its own, which no other call's missed deadline resets. */
+  async longCall<T>(send: (client: Pick<StreamClient, 'kv' | 'maintenance'>) => Promise<T>): Promise<T> {
+    const client = this.clientForStream()
+    const close = () => client.close()
+    this.closing.addEventListener('abort', close)
+    try {
+      return await send(client)
+    } finally {
+      this.closing.removeEventListener('abort', close)
+      close()
+    }
+  }
+
+  /** Sends this member no calls during work that makes it silent. */
+  async spareDuring<T>(work: () => Promise<T>): Promise<T> {
+    this.#isBusy = true
+    try {
+      return await work()
+    } finally {
+      this.#isBusy = false
+      this.#options.onUsable()
+    }
+  }
+
+  get credentials(): Credentials | undefined {
+    return this.#options.credentials
+  }
+
+  /**
+   * Aborts with a ClusterFailure: reason `closed` if the whole connection closed, otherwise only this host is retired.
+   */
+  get closing(): AbortSignal {
+    return this.#closing.signal
+  }
+
+  get usable(): boolean {
+    return this.#state === 'usable' && !this.#isBusy
+  }
+
+  /** It was silent when it was last asked, or is known to be silent now. */
+  get isDown(): boolean {
+    return this.#state === 'broken' || this.#isBusy
+  }
+
+  /** Opens the breaker; it closes when a probe is answered. */
+  markDown(why: string): void {
+    const wasUsable = this.#state === 'usable'
+    if (wasUsable || this.#state === 'doubted') this.#break(why)
+    if (wasUsable) void this.#probe()
+  }
+
+  /**
+   * Called when another member was silent, or this one's watch is. This host must answer a probe before its next call, so that the call does
+   * not time out here too. A probe takes milliseconds.
+   */
+  doubt(): void {
+    if (this.#state !== 'usable') return
+    this.#state = 'doubted'
+    void this.#probe()
+  }
+
+  #break(why: string): void {
+    this.#state = 'broken'
+    this.#options.log.warn({ 'event.action': 'etcd-host-down', 'server.address': this.endpoint }, why)
+  }
+
+  async #probe(): Promise<void> {
+    try {
+      await this.#options.probe(this)
+    } catch (error) {
+      const { failure, hostIsDown } = classify(error, 'read')
+      if (this.#state === 'doubted' && hostIsDown) this.#break(failure.message)
+      // A member that answers but has no leader yet is not down.
+      const againMs = this.#state === 'doubted' ? limits.pauseBetweenRoundsMs : limits.probeEveryMs
+      if (this.#state !== 'closed') this.#timer = setTimeout(() => void this.#probe(), againMs).unref()
+      return
+    }
+    const wasBroken = this.#state === 'broken'
+    if (this.#state === 'closed') return
+    this.#state = 'usable'
+    if (wasBroken)
+      this.#options.log.info(
+        { 'event.action': 'etcd-host-up', 'server.address': this.endpoint },
+        'The member answers again',
+      )
+    this.#options.onUsable()
+  }
+
+  /** @param why the failure passed to the streams that are still open */
+  close(why = new ClusterFailure('unavailable', 'The connection is closed', 'closed')): void {
+    this.#state = 'closed'
+    this.#closing.abort(why)
+    clearTimeout(this.#timer)
+    this.calls.close()
+  }
+}

@@ -1,0 +1,61 @@
+import { Etcd3 } from 'etcd3'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { quietLog as log } from '../../../tools/testing/log'
+import { demandSignIn, root, type SecuredNode, startSecuredNode } from '../../../tools/testing/secured-node'
+import type { Credentials } from '../access/model'
+import { Host } from './host'
+import { statusOf } from './members'
+
+type Status = Awaited<ReturnType<Etcd3['maintenance']['status']>>
+
+const till = { username: 'till', password: 'secret' }
+const patienceMs = 10_000
+let node: SecuredNode
+/** What the node, which is full, tells `root`. */
+let told: Status
+
+beforeAll(async () => {
+  node = await startSecuredNode()
+  await using _users = await demandSignIn(node, { till: till.password })
+  const client = new Etcd3({ hosts: node.endpoint, auth: root })
+  const { header } = await client.maintenance.status()
+  for (const memberID of [header.member_id, '7'])
+    await client.maintenance.alarm({ action: 'Activate', alarm: 'Nospace', memberID })
+  told = await client.maintenance.status()
+  client.close()
+})
+afterAll(() => node[Symbol.asyncDispose]())
+
+/** @param status the answer of a newer etcd, in place of the node's own; all other calls reach the node */
+function hostAs(credentials: Credentials, status?: Status): Host {
+  const host = new Host({ endpoint: node.endpoint, credentials, log, probe: async () => {}, onUsable() {} })
+  if (status) vi.spyOn(host.calls.maintenance, 'status').mockResolvedValue(status)
+  onTestFinished(() => host.close())
+  return host
+}
+
+it('lets root do maintenance, and finds that out once a minute, without making the node hash its keys', async () => {
+  const host = hostAs(root)
+  const asked = vi.spyOn(host.calls, 'hashKeysAt')
+  expect(await statusOf(host, patienceMs)).toMatchObject({ mayMaintain: true, hasUsers: true })
+  expect(await statusOf(host, patienceMs)).toMatchObject({ mayMaintain: true, alarms: ['NOSPACE'] })
+  expect(asked).toHaveBeenCalledOnce()
+  await expect(asked.mock.results[0]?.value).rejects.toThrow('future revision')
+})
+
+it('lets no other user do maintenance, though etcd tells every user its status from 3.5.32 and 3.6.12 on', async () => {
+  const status = await statusOf(hostAs(till, { ...told, version: '3.6.14' }), patienceMs)
+  expect(status).toMatchObject({ version: '3.6.14', leader: true, mayMaintain: false })
+})
+
+it('says that the store is full where only another member has raised that alarm, which stops all', async () => {
+  const errors = ['memberID:7 alarm:NOSPACE', 'memberID:7 alarm:CORRUPT']
+  expect(await statusOf(hostAs(root, { ...told, errors }), patienceMs)).toMatchObject({ alarms: ['NOSPACE'] })
+})
+
+it('reads a node’s own alarms where etcd 3.7 writes two spaces between their fields', async () => {
+  const errors = told.errors.map(text => text.trim().replace(' ', '  '))
+  expect(errors).toContain('memberID:7  alarm:NOSPACE')
+  const status = await statusOf(hostAs(root, { ...told, version: '3.7.1', errors }), patienceMs)
+  expect(status).toMatchObject({ alarms: ['NOSPACE'] })
+})

@@ -1,0 +1,51 @@
+import { coded } from '#shared/languages/coded'
+import type { Log } from '../../../platform/logging/log'
+import { runTool } from '../../../platform/os/run-tool'
+import type { ClusterFile } from './cluster-shape'
+import { needsNewer, versionOfData } from './data-version'
+import { LocalClusterFailure } from './failure'
+import { nodeArguments } from './node-arguments'
+import type { EtcdBinary } from './obtain/binary'
+import { isAtLeast, minorOf, newestKnown } from './obtain/versions'
+
+/**
+ * @param data a data folder, or a backup
+ * @throws LocalClusterFailure `etcd-unfit` when this etcd is older than the data
+ */
+export async function refuseOlderEtcd({ path, version }: EtcdBinary, data: string): Promise<void> {
+  const needed = await versionOfData(data)
+  if (needed && !isAtLeast(version, needed))
+    throw needsNewer(data, needed, [coded.cluster.olderThanData(path, version)])
+}
+
+/** How etcd names what it does not know (Go's package flag; etcd, pkg/featuregate/feature_gate.go). */
+const complaint = /(?:flag provided but not defined: -+|unrecognized feature gate: )([\w-]+)/
+
+/**
+ * Finds the settings and feature gates that an etcd newer than the known ones has dropped. It is shown a node's command
+ * line with `--version`, which it checks before it prints its version and ends.
+ * @throws LocalClusterFailure `etcd-unfit` when it lacks a flag that no node can do without
+ */
+export async function unknownSettings(binary: EtcdBinary, cluster: ClusterFile, log: Log): Promise<string[]> {
+  const { path, version } = binary
+  const [node] = cluster.nodes
+  const unknown: string[] = []
+  if (!node || isAtLeast(newestKnown, minorOf(version))) return unknown
+  for (;;) {
+    const line = nodeArguments(cluster, node, { folder: node.name, version, as: 'member', unknown })
+    const name = await runTool(path, [...line, '--version'], { timeoutMs: 10_000 }).then(
+      () => undefined,
+      (error: Error) => complaint.exec(String(error.cause))?.[1],
+    )
+    if (name === undefined) return unknown
+    if (unknown.includes(name)) throw tooNew(version, name)
+    unknown.push(name)
+    log.warn(
+      { 'event.action': 'etcd-setting-unknown', 'service.version': version },
+      `etcd ${version} does not know ${name}; the nodes run without it`,
+    )
+  }
+}
+
+const tooNew = (version: string, flag: string) =>
+  new LocalClusterFailure('etcd-unfit', coded.cluster.tooNew(version, flag))

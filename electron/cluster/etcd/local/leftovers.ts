@@ -1,0 +1,45 @@
+import { coded } from '#shared/languages/coded'
+import type { Log } from '../../../platform/logging/log'
+import { readFile, rm } from '../../../platform/os/file-system'
+import { endProcesses, hasEnded } from '../../../platform/os/processes'
+import { dataFolderFailure, LocalClusterFailure, messageOf } from './failure'
+import type { ProcessRecord } from './supervisor-protocol'
+
+/**
+ * Ends what a killed supervisor left running on this data folder.
+ * @throws LocalClusterFailure `in-use` when the application that started them still runs, or one of them cannot be
+ *   ended.
+ */
+export async function endLeftovers(recordPath: string, log: Log): Promise<void> {
+  const record = await readRecord(recordPath, log)
+  if (record === undefined) return
+  if (record.owner.pid !== process.pid && !(await hasEnded(record.owner))) {
+    throw new LocalClusterFailure('in-use', coded.cluster.runsElsewhere(record.owner.pid))
+  }
+  try {
+    // The supervisor first: it would start its nodes again.
+    await endProcesses([record.supervisor])
+    await endProcesses(record.nodes)
+  } catch (error) {
+    throw new LocalClusterFailure('in-use', coded.cluster.leftover(messageOf(error)), {
+      cause: error,
+    })
+  }
+  await rm(recordPath, { force: true })
+  log.warn(
+    { 'event.action': 'cluster-leftovers-ended' },
+    'an earlier run was not closed; made sure that its nodes have ended',
+  )
+}
+
+async function readRecord(path: string, log: Log): Promise<ProcessRecord | undefined> {
+  try {
+    return JSON.parse(await readFile(path, 'utf8'))
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
+    if (!(error instanceof SyntaxError)) throw dataFolderFailure(path, error)
+    // The record is written atomically, so only a power cut can break it, and no process survives that.
+    log.warn({ 'error.message': error.message, 'file.path': path }, 'the record of running nodes is broken')
+    return undefined
+  }
+}

@@ -1,0 +1,129 @@
+import type { Socket } from 'node:net'
+import { join, resolve } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { isRefusal } from '#shared/contract/refusals'
+import manifest from '../../../package.json' with { type: 'json' }
+import { isNewer } from '../../platform/installation/versions'
+import type { Log } from '../../platform/logging/log'
+import { childCommand } from '../../platform/processes/child-command'
+import { type Ask, callAt } from '../../platform/processes/control'
+import { spawnApart } from '../../platform/processes/spawn-apart'
+import { type Told, toldState } from '../../platform/told-state'
+import { dataFolderFailure, readRunning } from '../data-folder'
+import type { News } from './news'
+import type { Orders } from './orders'
+import { refused } from './refuse'
+
+/** A data folder's keeper, as the application or a command has it. */
+export interface NodeAgent extends Told<News> {
+  /** @throws Refusal */
+  ask: Ask<Orders>
+  /** Ends the keeper and its node, unless it is to stay or has other followers. */
+  close(): Promise<void>
+}
+
+export interface FollowOptions {
+  dataDir: string
+  /** The keeper's subfolder. */
+  keeper: string
+  /** On a computer that keeps data, the keeper outlasts this process. */
+  stays?: boolean | undefined
+  log: Log
+}
+
+const startsWithinMs = 60_000
+const startAgainMs = 1_000
+
+/**
+ * Follows the keeper of a data folder. It is started if none runs, if it dies, or if it is of an older version.
+ * @throws DataFolderFailure
+ */
+export async function followNodeAgent(options: FollowOptions): Promise<NodeAgent> {
+  let onNews = (_: News) => {}
+  let line = await reach(options, news => onNews(news))
+  const { set, ...told } = toldState(line.lastNews())
+  onNews = set
+  const closing = new AbortController()
+
+  async function stayConnected(): Promise<void> {
+    for (;;) {
+      await line.closed
+      await pause(startAgainMs, undefined, closing).catch(() => {})
+      if (closing.signal.aborted) return
+      try {
+        line = await reach(options, set)
+        if (closing.signal.aborted) line.close()
+      } catch (err) {
+        options.log.error(
+          { 'event.action': 'keeper-not-started', err },
+          'could not start the keeper; will try again',
+        )
+      }
+    }
+  }
+  void stayConnected()
+
+  return {
+    ...told,
+    ask: (order, ...input) =>
+      line.ask(order, ...input).catch((error: Error) => {
+        throw isRefusal(error) ? error : refused('failed', error.message)
+      }),
+    async close() {
+      closing.abort()
+      if (await line.ask('leave').catch(() => false)) await line.closed
+      line.close()
+    },
+  }
+}
+
+async function reach(options: FollowOptions, onNews: (news: News) => void) {
+  const folder = join(options.dataDir, options.keeper)
+  let started: ReturnType<typeof startNodeAgent> | undefined
+  for (const giveUpAt = performance.now() + startsWithinMs; performance.now() < giveUpAt; await pause(25)) {
+    if (started?.status()) throw dataFolderFailure(folder, new Error(started.complaint()))
+    const running = await readRunning(folder).catch(() => undefined)
+    if (!running && started?.status() !== null) started = startNodeAgent(options)
+    const line = running?.control && (await hear(running.control, onNews).catch(() => undefined))
+    if (!line) continue
+    if (!isNewer(manifest.version, line.lastNews().version)) {
+      if (options.stays) await line.ask('stay').catch(() => {})
+      return line
+    }
+    await line.ask('end').catch(() => {})
+    await line.closed
+  }
+  throw dataFolderFailure(folder, new Error('its background process does not answer'))
+}
+
+/** @returns undefined if the keeper ends before its first news */
+async function hear(address: string, onNews: (news: News) => void) {
+  const heard = toldState<News | undefined>(undefined)
+  const line = await callAt<Orders, News>(address, news => {
+    heard.set(news)
+    onNews(news)
+  })
+  await Promise.race([heard.changed(undefined, undefined), line.closed])
+  const first = heard.state()
+  return first && { ...line, lastNews: () => heard.state() ?? first }
+}
+
+function startNodeAgent({ dataDir, keeper }: FollowOptions) {
+  const child = spawnApart([...childCommand('keeper', import.meta.dirname), resolve(dataDir), keeper])
+  let complaint = ''
+  const stderr = child.stderr as Socket
+  stderr.unref().on('data', text => {
+    complaint += text
+  })
+  child.unref()
+  child.on('error', error => {
+    complaint = error.message
+  })
+  return { status: () => (child.signalCode ? 0 : child.exitCode), complaint: () => complaint.trim() }
+}
+
+/** @throws Refusal `COMPUTERS_REFUSED` in a house whose computers are not the cluster */
+export function requireNodeAgent(nodeAgent: NodeAgent | undefined): NodeAgent {
+  if (!nodeAgent) throw refused('not-shared')
+  return nodeAgent
+}

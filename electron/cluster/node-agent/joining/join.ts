@@ -1,0 +1,143 @@
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import type { Topology } from '#shared/computers/topology'
+import { Refusal } from '#shared/contract/refusals'
+import type { Invitation } from '#shared/tills/invitation-code'
+import type { Log } from '../../../platform/logging/log'
+import { rm } from '../../../platform/os/file-system'
+import { readLine, sendLine } from '../../../platform/processes/lines'
+import { putVenueAside, readRunning } from '../../data-folder'
+import type { EtcdBinary } from '../../etcd/local'
+import { minorOf } from '../../etcd/local/obtain/versions'
+import { knock, type Opening } from '../network/door'
+import { programsIn } from '../node/program'
+import { identityIn, readRecord, writeRecord } from '../record'
+import { refused } from '../refuse'
+import { merged, type Roster, urlOf, votersIn } from '../rules/roster'
+import { welcome } from './welcome'
+
+const answersWithinMs = 10_000
+
+/** What a data folder must save to belong to a house of computers. */
+export interface Joined {
+  /** The keeper's subfolder. */
+  keeper: string
+  endpoints: string[]
+  namespace: string
+  houseId: string
+}
+
+export const joinedIn = (keeper: string, roster: Roster): Joined => ({
+  keeper,
+  endpoints: votersIn(roster).map(id => urlOf(roster, id, 'client')),
+  namespace: roster.namespace,
+  houseId: roster.houseId,
+})
+
+interface Joining {
+  dataDir: string
+  /** The subfolder of the keeper that the data folder has now. */
+  keeper?: string | undefined
+  /** How that keeper sees its house, if this process follows it. */
+  topology?: Topology | undefined
+  log: Log
+}
+
+const unusable = (reason: 'own' | 'silent' | 'over' | 'revoked') =>
+  new Refusal('INVITATION_UNUSABLE', { reason })
+
+/** @throws Refusal `COMPUTERS_REFUSED` if the house sells with this computer's vote */
+export function expectFreeToLeave(topology: Topology | undefined): void {
+  if (topology?.canSell && topology.computers.some(({ isThis, role }) => isThis && role === 'voter'))
+    throw refused('votes')
+}
+
+/**
+ * Joins the house whose keeper has made a code. A computer that is in that house already stays who it is, unless it was
+ * shut out or is a clone. A clone's files are put aside, because they are another till's.
+ * @returns undefined if no keeper made the code
+ * @throws Refusal `INVITATION_UNUSABLE`, `COMPUTERS_REFUSED`
+ */
+export async function joinVenue(
+  code: Invitation,
+  options: Joining,
+): Promise<(Joined & { isSameTill: boolean }) | undefined> {
+  const { dataDir, keeper, topology } = options
+  const former = keeper && (await readRecord(join(dataDir, keeper)).catch(() => undefined))
+  let formerHouseId = former ? former.roll.houseId : undefined
+  if (keeper && former && Object.keys(former.roll.computers).some(id => id.startsWith(code.fingerprint))) {
+    const isRunning = topology
+      ? topology.stop?.is !== 'clone'
+      : (await readRunning(join(dataDir, keeper))) !== undefined
+    const again = await showCode(code, keeper, options, isRunning)
+    if (typeof again === 'object') return { ...again, isSameTill: true }
+    if (again === 'clone') {
+      await putVenueAside(dataDir, new Date())
+      formerHouseId = undefined
+    }
+  } else expectFreeToLeave(topology)
+  // The key belongs to the code, so after a power cut the same code works again.
+  const joined = await showCode(
+    code,
+    `computers/${code.fingerprint.slice(0, 4)}${code.secret}`,
+    options,
+    false,
+  )
+  if (typeof joined === 'string') throw unusable('revoked')
+  return joined && { ...joined, isSameTill: joined.houseId === formerHouseId }
+}
+
+async function showCode(code: Invitation, keeper: string, { dataDir, log }: Joining, isRunning: boolean) {
+  const { address, port, secret, fingerprint } = code
+  const folder = join(dataDir, keeper)
+  const identity = await identityIn(folder)
+  if (isRunning && identity.id.startsWith(fingerprint)) throw unusable('own')
+  const known = await readRecord(folder)
+  const meet = async () => {
+    const met = await knock(identity, address, port, answersWithinMs / 2).catch(
+      (error: NodeJS.ErrnoException) => {
+        // Nobody listens there once the application that invited is closed.
+        throw unusable(error.code === 'ECONNREFUSED' ? 'over' : 'silent')
+      },
+    )
+    return met.id.startsWith(fingerprint) ? met : void met.socket.destroy()
+  }
+  const first = await meet()
+  if (!first) return void (known ?? (await rm(folder, { recursive: true })))
+  // Fetching an etcd can take minutes, so no connection stays open meanwhile.
+  first.socket.destroy()
+  const programs = programsIn(folder, { log })
+  const ask = async (program: EtcdBinary | undefined) => {
+    const met = await meet()
+    if (!met) throw unusable('silent')
+    const etcd = program && minorOf(program.version)
+    sendLine(met.socket, { is: 'join', secret, host: hostname(), etcd, isRunning } satisfies Opening)
+    const { data: answer } = welcome.safeParse(
+      await readLine(met.socket, answersWithinMs).catch(() => undefined),
+    )
+    met.socket.destroy()
+    if (!answer || answer.is === 'over') throw unusable(answer ? 'over' : 'silent')
+    return answer
+  }
+  let answer = await ask(await programs.own().catch(() => undefined))
+  if (answer.is === 'older-etcd') {
+    const newer = await programs.ofMinor(answer.needed).catch((err: unknown) => {
+      log.warn({ 'event.action': 'etcd-not-fetched', err }, 'could not fetch the venue’s etcd')
+    })
+    if (newer) answer = await ask(newer)
+  }
+  if (answer.is === 'older-etcd') throw refused(answer.is, answer.needed)
+  if (answer.is !== 'joined') return answer.is
+  // A running keeper owns its record, and hears the news over its link.
+  if (!isRunning) {
+    const roster = known ? merged(known.roll, answer.roll) : answer.roll
+    await writeRecord(folder, {
+      v: 1,
+      reached: {},
+      ...known,
+      roll: roster,
+      lastHeard: { ...known?.lastHeard, [first.id]: { address } },
+    })
+  }
+  return joinedIn(keeper, answer.roll)
+}

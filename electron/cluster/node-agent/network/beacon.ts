@@ -1,0 +1,44 @@
+import { createSocket } from 'node:dgram'
+import { networkInterfaces } from 'node:os'
+import type { Log } from '../../../platform/logging/log'
+
+const beaconPort = 23_790
+const beacon = /^ticketcd ([\da-f]{64}) ([\w-]{36})$/
+
+/** Tells the local network that this computer is here. What it hears is only an address to try. */
+export function openBeacon(
+  own: { id: string; runId: string; log: Log },
+  onHeard: (id: string, address: string) => void,
+) {
+  const socket = createSocket({ type: 'udp4', reuseAddr: true })
+  let isOpen = false
+  socket.on('error', err =>
+    own.log.warn({ 'event.action': 'beacon-failed', err }, 'cannot find computers by a broadcast'),
+  )
+  socket.on('message', (bytes, { address }) => {
+    const [, id, runId] = beacon.exec(bytes.toString()) ?? []
+    if (id && runId !== own.runId) onHeard(id, address)
+  })
+  socket.bind(beaconPort, () => {
+    socket.setBroadcast(true)
+    isOpen = true
+  })
+  return function send(): void {
+    if (!isOpen) return
+    // A network that is down takes nothing, and the next beacon follows in a second.
+    for (const address of broadcastAddresses())
+      socket.send(`ticketcd ${own.id} ${own.runId}`, beaconPort, address, () => {})
+  }
+}
+
+const broadcastAddresses = (): string[] =>
+  Object.values(networkInterfaces())
+    .flatMap(addresses => addresses ?? [])
+    .filter(({ internal, family }) => !internal && family === 'IPv4')
+    .map(({ address, netmask }) => {
+      const mask = netmask.split('.').map(Number)
+      return address
+        .split('.')
+        .map((part, at) => Number(part) | (255 - (mask[at] ?? 0)))
+        .join('.')
+    })

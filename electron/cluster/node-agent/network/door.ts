@@ -1,0 +1,80 @@
+import { once } from 'node:events'
+import { connect, createServer, type TLSSocket } from 'node:tls'
+import { z } from 'zod'
+import { readLine } from '../../../platform/processes/lines'
+import { handshakeTimeout, keepConnections } from '../../etcd/gateway/connections'
+import { type Identity, idOf } from '../record'
+
+/** Tells a computer from its clone. `upMs` is how long the process has run. */
+export const run = z.object({ runId: z.string(), upMs: z.number() })
+export type Run = z.infer<typeof run>
+
+/** A port of the other computer's node, in the generation with this token. */
+export const way = z.object({ side: z.enum(['client', 'peer']), token: z.string() })
+export type Way = z.infer<typeof way>
+
+/** The first line of each connection says what it is for. */
+const opening = z.discriminatedUnion('is', [
+  run.extend({ is: z.literal('link') }),
+  way.extend({ is: z.literal('tunnel'), runId: z.string() }),
+  z.object({ is: z.literal('called-back'), ticket: z.string(), runId: z.string() }),
+  z.object({
+    is: z.literal('join'),
+    secret: z.string(),
+    host: z.string().max(300),
+    etcd: z.string().optional(),
+    /** The caller's own keeper runs, so a link with its key is no sign of a clone. */
+    isRunning: z.boolean(),
+  }),
+])
+export type Opening = z.infer<typeof opening>
+
+/** A connection to another computer, which has proved that it has the key with this `id`. */
+export interface Met {
+  socket: TLSSocket
+  id: string
+}
+
+/** No authority vouches for a computer. Both ends compare the other's fingerprint with their roll. */
+const shown = ({ certificate, key }: Identity) =>
+  ({ cert: certificate, key, rejectUnauthorized: false, minVersion: 'TLSv1.3' }) as const
+
+/** @throws when nobody answers there */
+export async function knock(identity: Identity, host: string, port: number, withinMs = 3_000): Promise<Met> {
+  const socket = connect({ host, port, ...shown(identity) }).on('error', () => {})
+  try {
+    await once(socket, 'secureConnect', { signal: AbortSignal.timeout(withinMs) })
+    return { socket: socket.setNoDelay(true), id: idOf(socket.getPeerCertificate()) }
+  } catch (error) {
+    socket.destroy()
+    throw error
+  }
+}
+
+/**
+ * The one port at which other computers reach this one.
+ * @returns how to stop listening. Open connections stay.
+ */
+export async function openDoor(options: {
+  identity: Identity
+  host: string
+  port: number
+  isKnown(id: string): boolean
+  onOpening(met: Met, opening: Opening): Promise<void> | void
+}): Promise<() => void> {
+  const { identity, host, port, isKnown, onOpening } = options
+  const server = createServer({ ...shown(identity), requestCert: true, handshakeTimeout })
+  const { welcome } = keepConnections(server)
+  server.on('secureConnection', async socket => {
+    socket.setNoDelay(true).on('error', () => {})
+    try {
+      const id = idOf(socket.getPeerCertificate())
+      if (isKnown(id)) welcome(socket)
+      await onOpening({ socket, id }, opening.parse(await readLine(socket, handshakeTimeout)))
+    } catch {
+      socket.destroy()
+    }
+  })
+  await once(server.listen({ host, port, exclusive: true }), 'listening')
+  return () => void server.close()
+}

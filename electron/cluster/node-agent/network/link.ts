@@ -1,0 +1,122 @@
+import { randomUUID } from 'node:crypto'
+import { connect, type Socket } from 'node:net'
+import { z } from 'zod'
+import { linesOf, sendLine } from '../../../platform/processes/lines'
+import type { Parts } from '../parts'
+import { entryOf } from '../rules/roster'
+import { type Word, word } from '../rules/word'
+import { knock, type Met, type Opening, type Run, type Way, way } from './door'
+
+/** A computer that is silent for this long is off, asleep, or has another address. */
+export const silenceMs = 3_000
+
+const message = z.discriminatedUnion('is', [
+  z.object({ is: z.literal('word'), word }),
+  way.extend({ is: z.literal('call-back'), ticket: z.string() }),
+  z.object({ is: z.enum(['sell-here', 'drill', 'restart']) }),
+])
+export type Message = z.infer<typeof message>
+
+/**
+ * The lasting connection to one other computer, with the tunnels that carry etcd's traffic. The side that opened the link
+ * opens every tunnel too, so a firewall may block the other direction. The tunnels end with the link.
+ */
+export class Link {
+  readonly address: string
+  /** Both run on one machine, so each reaches the other's node without a tunnel. */
+  readonly isLocal: boolean
+  readonly startedAt: number
+  word: Word | undefined
+  heardAt = performance.now()
+  readonly #tunnels = new Set<Socket>()
+  readonly #awaited = new Map<string, Socket>()
+
+  constructor(
+    private readonly own: Parts & Pick<Run, 'runId'>,
+    private readonly met: Met,
+    readonly run: Run,
+    readonly isOutgoing: boolean,
+  ) {
+    this.address = met.socket.remoteAddress ?? ''
+    this.isLocal = this.address.startsWith('127.') || this.address === met.socket.localAddress
+    this.startedAt = performance.now() - run.upMs
+  }
+
+  /** Resolves when the link has ended. A message of a later release is passed over. */
+  async listen(onMessage: (message: Message) => void): Promise<void> {
+    for await (const line of linesOf(this.met.socket, silenceMs)) {
+      this.heardAt = performance.now()
+      const { data } = message.safeParse(line)
+      if (data?.is === 'call-back') this.#callBack(data)
+      else if (data) onMessage(data)
+    }
+    this.close()
+  }
+
+  send(message: Message): void {
+    sendLine(this.met.socket, message)
+  }
+
+  /** Carries a connection of this computer to the other's node. */
+  carry(near: Socket, side: Way['side']): void {
+    const { token } = this.own.memory.now.roll.generation
+    this.#keep(near)
+    if (this.isOutgoing) return void this.#dig(near, { is: 'tunnel', side, token, runId: this.own.runId })
+    const ticket = randomUUID()
+    this.#awaited.set(ticket, near)
+    this.send({ is: 'call-back', side, token, ticket })
+    setTimeout(() => this.#awaited.delete(ticket) && near.destroy(), silenceMs)
+  }
+
+  /** Takes a tunnel that the other computer has opened. */
+  accept(far: Socket, opening: Extract<Opening, { is: 'tunnel' | 'called-back' }>): void {
+    const near = opening.is === 'tunnel' ? this.#toOwnNode(opening) : this.#awaited.get(opening.ticket)
+    if (opening.is === 'called-back') this.#awaited.delete(opening.ticket)
+    this.#join(near, far)
+  }
+
+  cutTunnels(): void {
+    for (const socket of this.#tunnels) socket.destroy()
+  }
+
+  close(): void {
+    this.met.socket.destroy()
+    this.cutTunnels()
+  }
+
+  /** It calls back even without a node, so that the other side learns at once that there is none. */
+  #callBack({ ticket, ...way }: Way & { ticket: string }): void {
+    void this.#dig(this.#toOwnNode(way), { is: 'called-back', ticket, runId: this.own.runId })
+  }
+
+  #toOwnNode({ side, token }: Way): Socket | undefined {
+    const { roll: roster } = this.own.memory.now
+    if (token !== roster.generation.token) return undefined
+    const port = entryOf(roster, this.own.identity.id).ports[side]
+    return this.#keep(connect({ host: '127.0.0.1', port, noDelay: true }))
+  }
+
+  async #dig(near: Socket | undefined, opening: Opening): Promise<void> {
+    const { door } = entryOf(this.own.memory.now.roll, this.met.id).ports
+    const far = await knock(this.own.identity, this.address, door).catch(() => undefined)
+    if (far?.id !== this.met.id) {
+      far?.socket.destroy()
+      return void near?.destroy()
+    }
+    sendLine(far.socket, opening)
+    this.#join(near, far.socket)
+  }
+
+  #join(near: Socket | undefined, far: Socket): void {
+    this.#keep(far)
+    if (!near || near.destroyed) return void far.destroySoon()
+    near.once('close', () => far.destroySoon())
+    far.once('close', () => near.destroySoon())
+    near.pipe(far).pipe(near)
+  }
+
+  #keep(socket: Socket): Socket {
+    this.#tunnels.add(socket)
+    return socket.on('error', () => {}).once('close', () => this.#tunnels.delete(socket))
+  }
+}

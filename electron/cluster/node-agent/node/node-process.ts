@@ -1,0 +1,87 @@
+import { join } from 'node:path'
+import { mkdir } from '../../../platform/os/file-system'
+import { identifySelf } from '../../../platform/os/processes'
+import { connect } from '../../etcd/connection'
+import type { EtcdBinary } from '../../etcd/local'
+import type { ClusterNode } from '../../etcd/local/cluster-shape'
+import { databaseBytes, hasOutgrown, quotaFor } from '../../etcd/local/database-size'
+import { unknownSettings } from '../../etcd/local/fit-etcd'
+import { endLeftovers } from '../../etcd/local/leftovers'
+import { clientUrl, nodeArguments, nodeDataPath } from '../../etcd/local/node-arguments'
+import { refuseTakenPorts } from '../../etcd/local/ports'
+import { supervise } from '../../etcd/local/supervision'
+import type { Parts } from '../parts'
+import { entryOf, membersIn, type Roster } from '../rules/roster'
+import { nameIn } from '../rules/view'
+
+/** etcd's default, which holds on a Wi-Fi that loses packets. */
+const electionMs = 1_000
+
+export function nodeAt(roster: Roster, id: string, name = id): ClusterNode {
+  const { client, peer } = entryOf(roster, id).ports
+  return { name, clientPort: client, peerPort: peer }
+}
+
+/** Ends the node that a killed keeper has left. */
+export const endLeftNode = ({ folder, log }: Parts) => endLeftovers(join(folder, 'processes.json'), log)
+
+export type NodeProcess = Awaited<ReturnType<typeof startNode>>
+
+/** Starts this computer's node once, in `home`. It ends with the keeper. @throws LocalClusterFailure */
+export async function startNode(
+  { identity, folder, log }: Parts,
+  roster: Roster,
+  home: string,
+  binary: EtcdBinary,
+) {
+  // etcd reads its list of members like the query of a URL.
+  const own = nodeAt(roster, identity.id, nameIn(roster, identity.id).replaceAll(/[=,&;%+]/g, ' '))
+  const nodes = membersIn(roster).map(({ computer }) =>
+    computer === identity.id ? own : nodeAt(roster, computer),
+  )
+  const cluster = { v: 1, token: roster.generation.token, nodes } as const
+  const owner = await identifySelf()
+  await mkdir(home, { recursive: true, mode: 0o700 })
+  await refuseTakenPorts([own.clientPort, own.peerPort])
+  const unknown = await unknownSettings(binary, cluster, log)
+  const plan = {
+    name: own.name,
+    command: binary.path,
+    arguments: nodeArguments(cluster, own, {
+      folder: home,
+      version: binary.version,
+      as: 'member',
+      unknown,
+      electionMs,
+    }),
+    dataPath: nodeDataPath(home),
+    folder: home,
+  }
+  const quotaBytes = quotaFor(plan.dataPath, 'member')
+  let hasExited = false
+  const supervision = supervise(log, ({ type }) => {
+    if (type === 'started') return
+    // Only the keeper may start it again, after it has looked at the data.
+    hasExited = true
+    kill()
+  })
+  const kill = () => supervision.stop(own.name)
+  supervision.begin({ owner, recordPath: join(folder, 'processes.json'), nodes: [plan] })
+  const endpoints = [clientUrl(own)]
+  const connection = connect({ endpoints, namespace: roster.namespace, seed: identity.id, log })
+  connection.moveTo({ endpoints, isInOrder: true })
+  log.info({ 'event.action': 'node-started', 'file.path': home }, 'started this computer’s node')
+  return {
+    /** To this node alone. */
+    connection,
+    hasExited: () => hasExited,
+    /** Whether its next start gives it a larger quota. */
+    hasOutgrown: () => hasOutgrown(quotaBytes, databaseBytes(plan.dataPath)),
+    kill,
+    /** A leader first hands the leadership on. */
+    async end(): Promise<void> {
+      connection.close()
+      await supervision.end()
+    },
+  }
+}

@@ -1,0 +1,145 @@
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { mkdir, rm } from '../../../platform/os/file-system'
+import { snapshotDatabase, snapshotNode } from '../../etcd/backup/node-copy'
+import { restoreMembers, revisionOf } from '../../etcd/backup/restore-members'
+import { revisionsToSkip } from '../../etcd/backup/revisions-to-skip'
+import type { EtcdBinary } from '../../etcd/local'
+import { readLogEnd } from '../../etcd/local/log-end'
+import { nodeDataPath } from '../../etcd/local/node-arguments'
+import { silenceMs } from '../network/link'
+import type { Parts } from '../parts'
+import { refused } from '../refuse'
+import { anyLeaderIn, heirIn } from '../rules/heir'
+import { type Generation, generationOf, majorityIn, merged, votersIn, withKeepsData } from '../rules/roster'
+import { nameIn } from '../rules/view'
+import { nodeOf } from '../rules/word'
+import { moveIn, nodeFolder } from './node-folders'
+import { nodeAt } from './node-process'
+import type { OwnNode } from './own-node'
+
+/** Voters that are a majority get this long to elect a leader before anybody may take over. */
+const electsWithinMs = 15_000
+const leadsWithinMs = 120_000
+
+/** `owed` is for the till, which records it in the new cluster. `seen` is the highest revision that the till knows. */
+export interface Occasion {
+  owed: unknown
+  seen?: number | undefined
+}
+
+export type Succession = ReturnType<typeof succession>
+
+/** Begins the house's next generation on this computer. Until the roll is on the disk, nothing has changed. */
+export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
+  const { identity, memory, folder, sight, log } = parts
+  const draft = join(folder, 'next')
+  const clear = () => rm(draft, { recursive: true, force: true })
+  let isBusy = false
+  let isReplacing = false
+
+  async function within(ms: number, isSo: () => boolean): Promise<boolean> {
+    for (const giveUpAt = performance.now() + ms; !isSo() && performance.now() < giveUpAt; ) await pause(50)
+    return isSo()
+  }
+
+  function expectHeir(): void {
+    const seen = sight()
+    const [leader, heir] = [anyLeaderIn(seen), heirIn(seen)]
+    if (leader) throw refused('sells', nameIn(seen.roll, leader))
+    if (!heir) throw refused('no-data', nameIn(seen.roll, identity.id))
+    if (heir !== identity.id) throw refused('further', nameIn(seen.roll, heir))
+  }
+
+  function mayElect(): boolean {
+    const seen = sight()
+    const able = votersIn(seen.roll).filter(id =>
+      ['waiting', 'stopped', 'follows'].includes(nodeOf(seen, id)?.state ?? ''),
+    )
+    return !anyLeaderIn(seen) && able.length >= majorityIn(seen.roll)
+  }
+
+  /** Makes a cluster of one from a snapshot. @returns the step that makes it the house's */
+  async function prepare(snapshot: string, { seen, owed }: Occasion, wish?: Generation['wish']) {
+    const binary = await parts.etcd()
+    const token = randomUUID()
+    const own = nodeAt(memory.now.roll, identity.id, 'node')
+    const skip = revisionsToSkip(new Date(), { revision: await revisionOf(snapshot, binary), seen })
+    await restoreMembers(snapshot, { v: 1, token, nodes: [own] }, draft, { binary, skip })
+    const made = join(draft, own.name)
+    const memberId = readLogEnd(nodeDataPath(made))?.memberId
+    if (!memberId) throw new Error(`${made} has no log.`)
+    return async () => {
+      await moveIn(folder, made, nodeFolder(folder, token, memberId))
+      const begun = { number: memory.now.roll.generation.number + 1, at: new Date().toISOString(), token }
+      const generation = generationOf(begun, { computer: identity.id, memberId }, wish)
+      await memory.commit(({ roll: roster }) => ({
+        roll: merged(roster, { ...withKeepsData(roster, identity.id, true), generation }),
+        owes: owed,
+      }))
+      log.warn({ 'event.action': 'generation-begun' }, `began generation ${begun.number} of the house`)
+    }
+  }
+
+  async function alone(work: () => Promise<void>): Promise<void> {
+    if (isBusy) throw refused('busy')
+    isBusy = true
+    try {
+      await clear()
+      await mkdir(draft, { mode: 0o700 })
+      await work()
+      const isOver = () => anyLeaderIn(sight()) !== undefined || node.report()?.state === 'failing'
+      await node.look()
+      await within(leadsWithinMs, isOver)
+      const leader = anyLeaderIn(sight())
+      if (!leader) throw new Error(node.report()?.problem ?? 'The node does not start.')
+      // Somebody else has taken over at the same time, and was later.
+      if (leader !== identity.id) throw refused('sells', nameIn(memory.now.roll, leader))
+    } finally {
+      isReplacing = false
+      await clear().finally(() => {
+        isBusy = false
+      })
+    }
+  }
+
+  return {
+    isUnderWay: () => isReplacing,
+
+    takeOver: (occasion: Occasion) =>
+      alone(async () => {
+        // A keeper that has just started has heard nobody yet, and a leader that has just died is not yet missed.
+        await pause(Math.max(0, silenceMs - performance.now()))
+        await within(2 * silenceMs, () => heirIn(sight()) === identity.id)
+        await within(electsWithinMs, () => !mayElect())
+        expectHeir()
+        isReplacing = true
+        const { token } = memory.now.roll.generation
+        await node.whileStopped(async home => {
+          if (!home) throw refused('no-data', nameIn(memory.now.roll, identity.id))
+          const [data, snapshot] = [nodeDataPath(home), join(draft, 'snapshot.db')]
+          await snapshotNode(data, snapshot, { binary: await parts.etcd(), log }).catch((err: unknown) => {
+            log.warn(
+              { 'event.action': 'log-unreadable', err },
+              'goes on without the end of the log; the journals have it',
+            )
+            return snapshotDatabase(data, snapshot)
+          })
+          const begin = await prepare(snapshot, occasion)
+          const { roll: roster } = memory.now
+          const rival = roster.generation.token === token ? anyLeaderIn(sight()) : roster.generation.wish.main
+          if (rival) throw refused('sells', nameIn(roster, rival))
+          await begin()
+        })
+      }),
+
+    /** A house with three votes gets them back as soon as three computers are on. */
+    restore: ({ path, ...occasion }: Occasion & { path: string }) =>
+      alone(async () => {
+        const begin = await prepare(path, occasion, memory.now.roll.generation.wish)
+        isReplacing = true
+        await node.whileStopped(begin)
+      }),
+  }
+}

@@ -1,0 +1,149 @@
+import { z } from 'zod'
+import { decodeIdPart, encodeIdPart } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
+import type { KeyValue } from '../../cluster/etcd/model'
+import { parseWithOthers } from './others'
+import type { AnyTraits, Traits } from './traits'
+
+export type Problem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
+
+/** A value as it was found. `readOnly`: a newer build wrote it, so this one must not write it back. */
+export type Decoded<T> =
+  | { ok: true; value: T; readOnly: boolean }
+  | { ok: false; problem: Problem; detail: string }
+
+/** One kind of key: how it is named, what its value looks like. */
+export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly string[] = readonly string[]> {
+  /** The part of the key before the first colon. */
+  readonly name: string
+  readonly traits: AnyTraits
+  readonly partNames: readonly string[]
+  /** `name:` and the leading parts given, each closed by a colon: everything under them. */
+  prefix(...leading: string[]): string
+  key(...parts: P): string
+  /** The parts of `key`, decoded; undefined when it is not one of this kind. */
+  parts(key: string): string[] | undefined
+  /**
+   * The text to store. Uses the oldest version that can hold the value, so that older tills can still change it, but
+   * never a version below the value's own `v`. A value that does not fit its schema is a bug, and throws.
+   */
+  encode(value: z.input<S>): string
+  decode(text: string): Decoded<z.output<S>>
+  /**
+   * Whether `text` begins and ends like a value written by this build. This is enough for values that are not shown:
+   * orders are long, and parsing every order at every till would cost more than all other work on them.
+   */
+  isWhole(text: string): boolean
+  /** @throws Refusal `UNREADABLE` when the value does not fit. */
+  read(kv: KeyValue): z.output<S>
+  /** As `read`, for a value about to be written back. @throws Refusal `UPDATE_NEEDED` when a newer build wrote it. */
+  edit(kv: KeyValue): z.output<S>
+}
+
+type Json = Record<string, unknown>
+
+export interface Format<Value> {
+  /** The release that brought the kind, from 0.9.0 on. Its values say so, and older tills then leave them alone. */
+  since?: string
+  /**
+   * The highest `v` that this release knows (default 1): the level that introduced the kind's current shape. A value
+   * with a higher `v` is read if its shape fits, and never overwritten.
+   */
+  version?: number
+  /**
+   * Makes a value of the next version out of one of version `from`. Reading calls it once for each version in between.
+   */
+  upgrade?(stored: Json, from: number): Json
+  /** The way back, to version `to`. Undefined where that version cannot hold the value. */
+  downgrade?(stored: Json, to: number): Json | undefined
+  /** Returns a more compact form of the value for storing. The schema reads both forms. */
+  shorten?(value: Value): unknown
+}
+
+/** Defines a kind of key; `parts` names what follows the name, in order. */
+export function aggregate<S extends z.ZodType, const N extends readonly string[]>(
+  name: string,
+  parts: N,
+  schema: S,
+  format: Traits<NoInfer<N>[number]> & Format<z.output<S>>,
+): Aggregate<S, { [K in keyof N]: string }> {
+  const { version = 1, shorten = value => value } = format
+  const start = `${name}:`
+  // Validation is the largest part of a sale's cost at a till. Compile on first use, so that startup stays fast.
+  let compiled: S | undefined
+  const shape = () => (compiled ??= z.compile(schema))
+  // Cache the last result: the claims of one order have the same text, and arrive together.
+  let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
+  const decode = (text: string): Decoded<z.output<S>> => {
+    if (last?.text !== text) last = { text, decoded: decodeText(text, shape(), format) }
+    return last.decoded
+  }
+  const open = (kv: KeyValue) => {
+    const decoded = decode(kv.value)
+    if (!decoded.ok) throw new Refusal('UNREADABLE', { key: kv.key })
+    return decoded
+  }
+  return {
+    name,
+    traits: format,
+    partNames: parts,
+    prefix: (...leading) => start + leading.map(part => `${encodeIdPart(part)}:`).join(''),
+    key: (...values) => start + values.map(encodeIdPart).join(':'),
+    parts(key) {
+      if (!key.startsWith(start)) return undefined
+      const found = key.slice(start.length).split(':')
+      try {
+        return found.length === parts.length ? found.map(decodeIdPart) : undefined
+      } catch {
+        return undefined
+      }
+    },
+    encode: value => encodeJson(shorten(shape().parse(value)) as Json, format),
+    decode,
+    isWhole: text => versionOf(text) <= version && text.endsWith('}'),
+    read: kv => open(kv).value,
+    edit(kv) {
+      const decoded = open(kv)
+      if (decoded.readOnly) throw new Refusal('UPDATE_NEEDED', { key: kv.key })
+      return decoded.value
+    },
+  }
+}
+
+/** The `v` that a stored text begins with; NaN where it begins otherwise. */
+export const versionOf = (text: string): number => Number(/^\{"v":(\d+),/.exec(text)?.[1])
+
+function encodeJson(newest: Json, { version = 1, downgrade, since }: Format<never>): string {
+  let json = newest
+  let v = version
+  for (; v > Number(newest.v ?? 1); v--) {
+    const older = downgrade?.(json, v - 1)
+    if (!older) break
+    json = older
+  }
+  return JSON.stringify(Object.assign({ v, since }, json, { v }))
+}
+
+function decodeText<S extends z.ZodType>(
+  text: string,
+  schema: S,
+  { version = 1, upgrade = stored => stored }: Format<z.output<S>>,
+): Decoded<z.output<S>> {
+  let json: Json
+  try {
+    json = JSON.parse(text) ?? {}
+  } catch {
+    return { ok: false, problem: 'not-json', detail: text.slice(0, 120) }
+  }
+  const { v } = json
+  if (typeof v !== 'number')
+    return { ok: false, problem: 'wrong-shape', detail: 'v: missing or not a number' }
+  for (let from = Math.max(v, 1); from < version; from++) json = { ...upgrade(json, from), v }
+  const parsed = schema.safeParse(json)
+  if (parsed.success) return { ok: true, value: parsed.data, readOnly: v > version }
+  const other = parseWithOthers(schema, json, parsed.error.issues)
+  if (other) return { ok: true, value: other, readOnly: true }
+  if (v > version) return { ok: false, problem: 'newer-version', detail: `v: ${v}` }
+  const issue = parsed.error.issues[0]
+  return { ok: false, problem: 'wrong-shape', detail: `${issue?.path.join('.')}: ${issue?.message}` }
+}

@@ -1,0 +1,61 @@
+export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
+export type { StoredCall } from './api'
+export { rememberedForMs } from './api'
+export type { Pickup } from './audience'
+export { claimTextsOf } from './claim-texts'
+export {
+  aloneKey,
+  cardDayKey,
+  closingHash,
+  closingKey,
+  drawerKey,
+  movementKey,
+  noSeries,
+  type Series,
+  seriesKey,
+  settlementKey,
+} from './drawers'
+export { formatVersions, releaseFormatVersion } from './format-versions'
+export {
+  type Claim,
+  type LentBlock,
+  lentKey,
+  type Sequences,
+  type StoredBasket,
+  type StoredOrder,
+  seatLeftFor,
+  slotPart,
+} from './inventory'
+export {
+  allKinds,
+  defaultNamespace,
+  isOfLaterKind,
+  keyspace,
+  kindAndParts,
+  kindOf,
+  prefixEnd,
+  problemWith,
+} from './kinds'
+export { type LogQuestion, logsSince } from './logs'
+export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
+export type { ClosedMonth } from './months'
+export { noEvent, type StoredSubscription, textAtMost } from './notifications'
+export { claimKey, claimsOf, oldCodeKeys, oldCodePrefix, purchasesOf } from './order-texts'
+export type { Division } from './packs'
+export { passwordMark, presenterIn, type User } from './people'
+export type { Envelope } from './pick-ups'
+export { printable } from './printable'
+export { type RestoreEpoch, restoreEpochKey } from './recovery'
+export type { StoredSigner } from './signing'
+export type {
+  AuditRecord,
+  Deed,
+  RunningTask,
+  StoredLostSale,
+  StoredPresence,
+  StoredShown,
+  StoredTerminal,
+} from './terminals'
+export type { Traits } from './traits'
+export { planKey } from './venue'
+export type { WaitingListEntry } from './waiting'

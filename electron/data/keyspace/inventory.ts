@@ -1,0 +1,279 @@
+import { z } from 'zod'
+import { id, nameId } from '#shared/base/ids'
+import { amountMinor, currency } from '#shared/base/money'
+import * as domain from '#shared/codes/discount'
+import { basketEnd } from '#shared/contract/refusals'
+import { shiftMark } from '#shared/drawers/shift-mark'
+import { instant } from '#shared/events/event'
+import { brought } from '#shared/imports/brought'
+import {
+  goodsLine,
+  type Order,
+  type Place,
+  place,
+  order as settledOrder,
+  type TicketLine,
+} from '#shared/orders/order'
+import { entered } from '#shared/selling/baskets-contract'
+import { blockWhy } from '#shared/selling/block'
+import { aggregate } from './aggregate'
+import { formatVersions, risesWithVenue } from './format-versions'
+import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
+
+/** Digits of a slot in its key, so that keys sort as numbers do. */
+const slotDigits = 6
+
+/** The key's form of a slot's number. */
+export function slotPart(slot: number): string {
+  return String(slot).padStart(slotDigits, '0')
+}
+
+const houseBlock = z.looseObject({
+  state: z.literal('block'),
+  kind: blockWhy.shape.kind,
+  reason: blockWhy.shape.reason,
+  by: nameId,
+  ...blockWhy.omit({ kind: true, reason: true }).shape,
+  /** The last step that wrote the block. After a lost answer, it shows whether the step was applied. */
+  operationId: id.optional(),
+})
+
+/**
+ * Who has a slot. A slot without a key is free. Every transaction that creates, changes or deletes a claim also
+ * compares and writes the claim's owner.
+ */
+export const claim = aggregate(
+  'claim',
+  ['eventId', 'areaId', 'slot'],
+  z.discriminatedUnion('state', [
+    z.looseObject({
+      state: z.literal('hold'),
+      terminalId: id,
+      basketId: id,
+      sellerName: z.string(),
+      ticketType: id,
+      priceType: id,
+    }),
+    z.looseObject({
+      state: z.enum(['reservation', 'sale']),
+      orderId: id,
+      terminalId: id,
+      sellerName: z.string(),
+      ticketType: id,
+      priceType: id,
+    }),
+    houseBlock.extend({
+      /** The lost sale that the place is kept for. It owns the block until the sale is brought back or settled. */
+      lostSale: z.looseObject({ terminalId: id, lostId: id }).optional(),
+      /**
+       * A move keeps this place for a guest, who still has the seat named here. The event owns such a block: a
+       * transaction that writes it also compares and writes the event.
+       */
+      keptInsteadOf: place.omit({ eventId: true }).optional(),
+    }),
+  ]),
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'by-own-rule',
+    comesBack: 'alone',
+    digits: 6,
+  },
+)
+export type Claim = ReturnType<typeof claim.read>
+
+/** The block that a place was taken from. When the place's claim goes, this becomes its claim again. */
+export const lent = aggregate('lent', ['eventId', 'areaId', 'slot'], houseBlock, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  comesBack: 'alone',
+  digits: 6,
+  since: '0.11.0',
+})
+export type LentBlock = ReturnType<typeof lent.read>
+
+export const lentKey = ({ eventId, areaId, slot }: Place): string => lent.key(eventId, areaId, slotPart(slot))
+
+/** For a block that a move keeps for a guest: the seat that the guest still has. */
+export const seatLeftFor = (of: Claim | undefined) => (of?.state === 'block' ? of.keptInsteadOf : undefined)
+
+/** A till of 0.10.0 would book a donation as an article, and take a season ticket apart. A group's lines are stored by kind. */
+function hasDonationOrSeason({
+  goods,
+  refunds,
+  lines,
+}: Partial<Pick<Order, 'goods' | 'refunds'>> & { lines?: unknown }) {
+  const stored = (lines ?? []) as TicketLine[] | { kinds: TicketLine[] }
+  return (
+    goods?.some(({ kind }) => kind === 'donation') ||
+    refunds?.some(({ method }) => method === 'donation') ||
+    ('kinds' in stored ? stored.kinds : stored).some(line => line.season)
+  )
+}
+
+/** What one terminal is about to sell, on the same lease as its claims. `openUntil` is for other tills to show. */
+export const basket = aggregate(
+  'basket',
+  ['terminalId', 'basketId'],
+  z.looseObject({
+    basketId: id,
+    terminalId: id,
+    orderId: id,
+    seller: nameId,
+    sellerName: z.string(),
+    openedAt: instant,
+    openUntil: instant,
+    /** The last step that wrote the basket. After a lost answer, it shows whether the step was applied. */
+    stepId: id,
+    currency,
+    lines: storedLines,
+    /** How often it was given more time, counted through all its moves. */
+    extensions: z.number().int().min(0).optional(),
+    /** Put aside for a customer who will come back. No seller works on the basket until it is recalled. */
+    aside: z.looseObject({ customerName: z.string().max(80) }).optional(),
+    /** The articles and gift cards that were last put aside with it. The page that recalls it takes them over. */
+    goods: z.array(goodsLine).optional(),
+    /** The same for its vouchers, buyer and language. */
+    entered: entered.loose().optional(),
+    /** The basket this one was moved from, how, and by whom. The receiving terminal may not know of the move yet. */
+    movedFrom: z
+      .looseObject({
+        terminalId: id,
+        basketId: id,
+        how: basketEnd.optional(),
+        byName: z.string().optional(),
+      })
+      .optional(),
+  }),
+  {
+    kept: true,
+    person: 'by-own-rule',
+    secrets: [],
+    repeats: ['terminalId', 'basketId'],
+    training: 'none',
+    comesBack: 'never',
+    onLease: true,
+    version: formatVersions.changes,
+    downgrade: stored => (hasDonationOrSeason(stored) ? undefined : stored),
+    shorten: value => ({ ...value, lines: packLines(value.lines) }),
+  },
+)
+export type StoredBasket = ReturnType<typeof basket.read>
+
+/** Marks an order as given up, so that every late copy of its commit fails. */
+const tombstone = z.looseObject({ orderId: id, status: z.literal('abandoned'), terminalId: id, at: instant })
+
+/** An order packs a group's lines everywhere, including exchanged and cancelled lines. */
+export const storedOrder = settledOrder.extend({
+  lines: storedLines,
+  exchanges: z
+    .array(settledOrder.shape.exchanges.unwrap().element.extend({ from: storedLines, to: storedPlaces }))
+    .optional(),
+  cancelled: z.array(settledOrder.shape.cancelled.unwrap().element.extend({ lines: storedLines })).optional(),
+})
+
+export function shortOrder(value: z.output<typeof storedOrder>): unknown {
+  const { lines, exchanges, cancelled } = value
+  return {
+    ...value,
+    lines: packLines(lines),
+    ...(exchanges && {
+      exchanges: exchanges.map(one => ({ ...one, from: packLines(one.from), to: packPlaces(one.to) })),
+    }),
+    ...(cancelled && { cancelled: cancelled.map(one => ({ ...one, lines: packLines(one.lines) })) }),
+  }
+}
+
+/** Older tills would take the goods' price for tickets, and ask for a deposit's money again. */
+const hasGoodsOrDeposits = ({ goods, payments }: Partial<Order>) =>
+  goods !== undefined || payments?.some(({ isDeposit }) => isDeposit)
+
+export const order = aggregate(
+  'order',
+  ['orderId'],
+  z.discriminatedUnion('status', [tombstone, storedOrder]),
+  {
+    kept: false,
+    person: 'by-own-rule',
+    secrets: [],
+    repeats: ['orderId'],
+    training: 'none',
+    comesBack: 'with-trail',
+    version: formatVersions.changes,
+    downgrade: (stored, to) =>
+      'elsewhere' in stored || (to < formatVersions.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored)
+        ? undefined
+        : stored,
+    shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
+  },
+)
+export type StoredOrder = ReturnType<typeof order.read>
+
+/** A terminal's last numbers. Every order, receipt and audit number is issued under a compare on this key. */
+export const ledger = aggregate(
+  'ledger',
+  ['terminalId'],
+  z.looseObject({
+    lastOrder: z.number().int().min(0),
+    lastReceipt: z.number().int().min(0),
+    lastInvoice: z.number().int().min(0).optional(),
+    lastAudit: z.number().int().min(0),
+    auditHash: z.string(),
+    /** The hash of the last audit record that the cluster has forgotten: the terminal has gone on without it. */
+    forgotten: z.string().optional(),
+    /** Orders that wait for a card payment on this terminal's device; see `openCard`. */
+    asked: z.array(id).optional(),
+    /** The shift whose tray is in this terminal. Whoever takes the tray out, at whichever terminal, removes it. */
+    shift: shiftMark.optional(),
+    /** The turnover of all its postings, by currency. */
+    running: z.record(currency, z.number().int()).optional(),
+  }),
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'trail',
+    ...risesWithVenue,
+  },
+)
+export type Sequences = ReturnType<typeof ledger.read>
+
+export const voucher = aggregate(
+  'voucher',
+  ['code'],
+  domain.voucher.extend({ brought: brought.optional() }),
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'alone',
+  },
+)
+
+/** A gift card. Its balance is always `issuedMinor`, less what orders paid with it, plus what they gave back to it. */
+export const gift = aggregate(
+  'gift',
+  ['code'],
+  z.looseObject({
+    balanceMinor: amountMinor,
+    /** 0 until the card is paid for. Cancelling takes back what was not spent. */
+    issuedMinor: amountMinor,
+    currency,
+    /** The order that sold it, or whose refund it was made for; absent if a manager issued it. */
+    orderId: id.optional(),
+    state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
+    /** A card from another system may end. */
+    until: instant.optional(),
+    brought: brought.optional(),
+  }),
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
+)

@@ -1,0 +1,146 @@
+import { mailCode, unconfirmed } from './accounts'
+import type { Aggregate, Problem } from './aggregate'
+import { apiCall, apiSession } from './api'
+import { pickup } from './audience'
+import { rung } from './cancelling'
+import { config } from './config'
+import { doorQuestion, entry, reentry } from './door'
+import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
+import { agencyList, importRun, listImport, oldCode } from './imports'
+import { basket, claim, gift, ledger, lent, order, voucher } from './inventory'
+import { logAnswer, logQuestion } from './logs'
+import { mail, outbox } from './mail'
+import { closedMonth } from './months'
+import { circular, inbox, notification, told } from './notifications'
+import { blank, pack } from './packs'
+import { email, favourite, keptInvoice, purchase, user } from './people'
+import { envelope } from './pick-ups'
+import { conflict, era, handed, recovered, stamp } from './recovery'
+import { packages } from './seasons'
+import { signature, signer } from './signing'
+import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
+import { area, event, hall, plan, planText, section, ticketType, venue } from './venue'
+import { bypass, wish } from './waiting'
+
+/** Every kind of key there is. Nothing else is written under the namespace. */
+export const keyspace = {
+  user,
+  email,
+  unconfirmed,
+  mailCode,
+  venue,
+  section,
+  hall,
+  plan,
+  planText,
+  event,
+  area,
+  ticketType,
+  claim,
+  lent,
+  basket,
+  order,
+  purchase,
+  keptInvoice,
+  pickup,
+  envelope,
+  rung,
+  pack,
+  blank,
+  voucher,
+  gift,
+  favourite,
+  wish,
+  package: packages,
+  bypass,
+  notification,
+  inbox,
+  told,
+  circular,
+  mail,
+  outbox,
+  ledger,
+  drawer,
+  movement,
+  closing,
+  series,
+  settlement,
+  closedMonth,
+  cardDay,
+  alone,
+  signer,
+  signature,
+  entry,
+  reentry,
+  doorQuestion,
+  terminal,
+  presence,
+  task,
+  proof,
+  shown,
+  logQuestion,
+  logAnswer,
+  audit,
+  lost,
+  era,
+  handed,
+  recovered,
+  conflict,
+  stamp,
+  step,
+  importRun,
+  listImport,
+  oldCode,
+  agencyList,
+  apiCall,
+  apiSession,
+  config,
+}
+
+/** The end of the range of all keys under `prefix`, which ends in a colon. */
+export function prefixEnd(prefix: string): string {
+  // ';' is the character after ':'.
+  return `${prefix.slice(0, -1)};`
+}
+
+/** Where this application's keys live when nothing else is said. */
+export const defaultNamespace = 'ticketcd/'
+
+const byName = new Map<string, Aggregate>()
+for (const kind of Object.values(keyspace))
+  if ('name' in kind) byName.set(kind.name, kind as unknown as Aggregate)
+const settingByKey = new Map<string, Aggregate>()
+for (const kind of Object.values(config)) settingByKey.set(kind.key(), kind as unknown as Aggregate)
+
+/** Every kind, each setting being one. Lists of kinds are made from this one, by their `traits`. */
+export const allKinds: readonly Aggregate[] = [...byName.values(), ...settingByKey.values()]
+
+/** What all keys of a kind begin with. For a setting that is its one key. */
+export const rangeOf = (kind: Aggregate): string => (kind.name === 'config' ? kind.key() : kind.prefix())
+
+/** The kind of `key`; undefined if this application writes no such key. */
+export function kindOf(key: string): Aggregate | undefined {
+  return kindAndParts(key)?.kind
+}
+
+/** The same, with the parts of the key. */
+export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } | undefined {
+  const name = key.slice(0, key.indexOf(':'))
+  const kind = name === 'config' ? settingByKey.get(key) : byName.get(name)
+  const parts = kind?.parts(key)
+  return kind && parts && { kind, parts }
+}
+
+/**
+ * Whether the value of a key of no known kind says which release brought its kind. That can only be a later release, so
+ * the key is no mistake.
+ */
+export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
+
+/** What is wrong with a stored value, or undefined when its kind can read it. */
+export function problemWith(key: string, text: string): { problem: Problem; detail: string } | undefined {
+  const kind = kindOf(key)
+  if (!kind) return { problem: 'unknown-key', detail: 'no kind of key has this name' }
+  const decoded = kind.decode(text)
+  return decoded.ok ? undefined : { problem: decoded.problem, detail: decoded.detail }
+}

@@ -1,0 +1,44 @@
+import type { Part } from '../../cluster/etcd/watch'
+import { allKinds, keyspace } from '../keyspace'
+import { shelvedIn, shelvedKinds } from './shelf'
+import type { ReplicaState } from './state'
+import { settingOf } from './venue-settings'
+
+const { config, event, user } = keyspace
+
+/** A new picture reads these first, because they say what else it needs. */
+export const readFirst = [config.shelf.prefix(), event.prefix()]
+
+export const keptKinds = [...new Set(allKinds.filter(({ traits }) => traits.kept).map(kind => kind.prefix()))]
+
+/**
+ * Marks the shelved events of a picture that has `readFirst` as unloaded.
+ * @param staysLoaded whether an event is loaded even if it is shelved
+ * @returns what else the picture reads
+ */
+export function readNext(
+  state: ReplicaState,
+  staysLoaded: (eventId: string) => boolean,
+  nowMs: number,
+): Part[] {
+  const isShelved = shelvedIn(state, nowMs)
+  const loaded: string[] = []
+  for (const [eventId, inventory] of state.inventories)
+    if (isShelved(inventory.event?.value) && !staysLoaded(eventId)) inventory.unloaded = true
+    else loaded.push(eventId)
+
+  const instead = new Map<string, Part[]>(readFirst.map(prefix => [prefix, []]))
+  if (loaded.length < state.inventories.size)
+    for (const kind of shelvedKinds)
+      instead.set(
+        kind.prefix(),
+        loaded.map(eventId => kind.prefix(eventId)),
+      )
+  const { users } = settingOf(state, 'shelf') ?? {}
+  if (users)
+    instead.set(user.prefix(), [
+      { prefix: user.prefix(), writtenAfter: users.revision },
+      { keys: users.usernames.map(username => user.key(username)) },
+    ])
+  return keptKinds.flatMap(prefix => instead.get(prefix) ?? prefix)
+}

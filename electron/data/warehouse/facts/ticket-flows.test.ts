@@ -1,0 +1,283 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { capturedMinor, keptLines, leftMinor, owedMinor, refundableMinor } from '#shared/orders/order-rules'
+import { flowsOf } from '#shared/orders/ticket-flows'
+import { sum } from '#shared/orders/worth'
+import { charged } from '#shared/selling/charges'
+import type { Connection } from '../../../cluster/etcd/model'
+import type { OpenBasket, OpenBaskets } from '../../../services/selling/baskets/open-basket'
+import { cancelledEventPlan } from '../../../services/selling/changes/cancelled-events'
+import { exchangePlan } from '../../../services/selling/changes/exchanges'
+import { paidBackPlan } from '../../../services/selling/changes/paid-back'
+import { placeOf, refundPlan, voidPlan } from '../../../services/selling/changes/refunds'
+import type { PlanStep } from '../../../services/selling/changes/step-plan'
+import { factsOf } from './order-facts'
+
+const by = { username: 'ana', name: 'Ana', role: 'manager' as const }
+/** No step here touches a gift card or another order. */
+const connection = {} as Connection
+const soldAt = '2026-11-01T12:00:00Z'
+
+const line = (slot: number, priceMinor: number, eventId = 'concert'): TicketLine => ({
+  eventId,
+  areaId: 'hall',
+  slot,
+  areaName: 'Hall',
+  placeLabel: `Seat ${slot}`,
+  eventName: 'Concert',
+  eventStart: '2026-12-01T19:00:00Z',
+  ticketType: 'blue',
+  ticketName: 'Blue',
+  priceType: 'adult',
+  priceName: 'Adult',
+  priceMinor,
+})
+
+interface Sold {
+  lines: readonly TicketLine[]
+  discountMinor?: number
+  feeMinor?: number
+  /** The share paid by card; the rest is paid in cash. */
+  cardShare?: number
+}
+
+/** An order as the engine makes one, paid in cash and by card. */
+function soldOrder({ lines, discountMinor = 0, feeMinor = 0, cardShare = 0 }: Sold): Order {
+  const discounts = discountMinor > 0 ? [{ name: 'Friends', amountMinor: discountMinor }] : []
+  const charges = {
+    tax: { name: 'VAT', basisPoints: 1_350 },
+    fee: { name: 'Counter', perTicketMinor: feeMinor, currency: 'EUR' },
+  }
+  const { fees, taxes } = charged({ currency: 'EUR', lines, discounts }, charges)
+  const totalMinor = owedMinor({ lines, discounts, fees })
+  const cardMinor = Math.round(totalMinor * cardShare)
+  const payment = { status: 'captured' as const, at: soldAt, receipt: 'T01-R000001' }
+  return {
+    orderId: 'o',
+    number: 'T01-000001',
+    status: 'sold',
+    terminalId: 'T01',
+    seller: 'bo',
+    sellerName: 'Bo',
+    startedAt: '2026-11-01T11:59:30Z',
+    settledAt: soldAt,
+    currency: 'EUR',
+    lines: [...lines],
+    discounts,
+    fees,
+    taxes,
+    totalMinor,
+    refunds: [],
+    operations: [],
+    payments: [
+      { ...payment, paymentId: 'o.1', method: 'cash', amountMinor: totalMinor - cardMinor },
+      { ...payment, paymentId: 'o.2', method: 'card', amountMinor: cardMinor },
+    ],
+  }
+}
+
+/** The order after the engine applies a step on day `day` of December. */
+async function afterStep(order: Order, day: number, plan: PlanStep): Promise<Order> {
+  const at = `2026-12-${String(day).padStart(2, '0')}T12:00:00Z`
+  const mark = () => ({
+    operationId: `op-${day}`,
+    action: 'step',
+    at,
+    by: 'ana',
+    terminalId: 'T02',
+    record: 1,
+  })
+  return (await plan(order, { operationId: `op-${day}`, at, receipt: () => `T02-R${day}`, mark })).order
+}
+
+const refund = (order: Order, day: number, lines: readonly TicketLine[], share = 1) =>
+  afterStep(
+    order,
+    day,
+    refundPlan(connection, by, {
+      operationId: `op-${day}`,
+      places: lines.map(placeOf),
+      to: { method: 'cash' },
+      amountMinor: Math.min(leftMinor(order), Math.floor(refundableMinor(order, lines) * share)),
+    }),
+  )
+
+const exchange = async (
+  order: Order,
+  day: number,
+  from: readonly TicketLine[],
+  to: readonly TicketLine[],
+) => {
+  const basket = { key: 'basket', modRevision: 1, stored: { currency: 'EUR', lines: to } }
+  const plan = (paidMinor: number) =>
+    exchangePlan(connection, by, {} as OpenBaskets, {
+      operationId: `op-${day}`,
+      from: from.map(placeOf),
+      to: { method: 'cash' },
+      basket: basket as unknown as OpenBasket,
+      payments: [{ method: 'cash', amountMinor: paidMinor, tenderedMinor: paidMinor }],
+    })
+  // Try without paying first: the refusal gives the extra amount due.
+  const dueMinor = await afterStep(order, day, plan(0)).then(
+    () => 0,
+    (refusal: { data: { dueMinor?: number } }) => refusal.data.dueMinor ?? Number.NaN,
+  )
+  return afterStep(order, day, plan(dueMinor))
+}
+
+const cancel = (order: Order, day: number) =>
+  afterStep(order, day, cancelledEventPlan(connection, by, { operationId: `op-${day}`, eventId: 'concert' }))
+
+interface Sale {
+  prices: number[]
+  /** Fractions: the discount on the prices, and the share paid by card. */
+  off: number
+  cardShare: number
+  feeMinor: number
+}
+
+interface Step {
+  what: 'refund' | 'exchange' | 'cancel' | 'void'
+  /** A fraction of the remaining tickets, and of their worth. */
+  share: number
+  to: number[]
+}
+
+/** A full discount. The first exchange spreads it over both tickets, and the second gives money back. */
+const discountSpreadAnew: [Sale, Step[]] = [
+  { prices: [0, 2], off: 1, feeMinor: 0, cardShare: 0 },
+  [
+    { what: 'exchange', share: 0.1, to: [1] },
+    { what: 'exchange', share: 0.1, to: [0] },
+  ],
+]
+
+const momentOf = (at: number) => ({ at, day: Math.floor(at / 86_400_000), weekday: 1, hour: 12 })
+const paidMinor = (order: Order) => sum(flowsOf(order).map(({ worth }) => worth.paidMinor))
+
+describe('the movements of an order', () => {
+  it('say what each ticket cost after discounts, with its fee and the tax in it', () => {
+    const lines = [line(1, 30_00), line(2, 10_00), line(3, 0)]
+    const [first, second, free] = flowsOf(soldOrder({ lines, discountMinor: 4_00, feeMinor: 1_00 }))
+    expect(first?.worth).toEqual({
+      priceMinor: 30_00,
+      discountMinor: 3_00,
+      feeMinor: 1_00,
+      taxMinor: 3_33,
+      paidMinor: 28_00,
+    })
+    expect(second?.worth).toMatchObject({ discountMinor: 1_00, feeMinor: 1_00, paidMinor: 10_00 })
+    expect(free?.worth.paidMinor).toBe(0)
+  })
+
+  it('count a refund on its own day, and the fee that stays with the house to the sale', async () => {
+    const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)], feeMinor: 1_50 })
+    const refunded = await refund(order, 4, order.lines.slice(0, 1))
+    expect(
+      flowsOf(refunded).map(({ kind, quantity, at, worth }) => [kind, quantity, at, worth.paidMinor]),
+    ).toEqual([
+      ['sale', 1, soldAt, 21_50],
+      ['sale', 1, soldAt, 21_50],
+      ['refund', -1, '2026-12-04T12:00:00Z', -20_00],
+    ])
+  })
+
+  it('find what was sold before an exchange, and what the other tickets cost', async () => {
+    const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)] })
+    const first = await exchange(order, 2, order.lines.slice(0, 1), [line(9, 35_00)])
+    const twice = await exchange(first, 3, first.lines.slice(-1), [line(1, 5_00)])
+    expect(
+      flowsOf(twice).map(({ kind, quantity, line: own, worth }) => [
+        kind,
+        quantity,
+        own.slot,
+        worth.paidMinor,
+      ]),
+    ).toEqual([
+      ['sale', 1, 2, 20_00],
+      ['sale', 1, 1, 20_00],
+      ['exchange', -1, 1, -20_00],
+      ['exchange', 1, 9, 35_00],
+      ['exchange', -1, 9, -35_00],
+      ['exchange', 1, 1, 5_00],
+    ])
+  })
+
+  it('take the tickets of a cancelled event back at once, and the money on the day it is paid', async () => {
+    const order = soldOrder({ lines: [line(1, 20_00)] })
+    const cancelled = await cancel(order, 5)
+    expect(flowsOf(cancelled).at(-1)).toMatchObject({
+      quantity: -1,
+      dueMinor: -20_00,
+      worth: { paidMinor: -20_00 },
+    })
+    const paid = await afterStep(cancelled, 9, paidBackPlan(connection, by, {}))
+    expect(flowsOf(paid).slice(1)).toMatchObject([
+      { quantity: -1, at: '2026-12-05T12:00:00Z', dueMinor: -20_00, worth: { paidMinor: -20_00 } },
+      { quantity: 0, at: '2026-12-09T12:00:00Z', dueMinor: 20_00, worth: { paidMinor: 0 } },
+    ])
+  })
+
+  it('say nothing of money that was not taken: a reservation, an order at the device, one that was let go', () => {
+    const order = soldOrder({ lines: [line(1, 20_00)] })
+    for (const status of ['reserved', 'paying', 'released'] as const)
+      expect(flowsOf({ ...order, status })).toEqual([])
+  })
+
+  it('add up to what was taken less what was given back, whatever happened to the order', async () => {
+    const prices = fc.array(fc.nat(120_00), { minLength: 1, maxLength: 6 })
+    const step: fc.Arbitrary<Step> = fc.record({
+      what: fc.constantFrom('refund' as const, 'exchange' as const, 'cancel' as const, 'void' as const),
+      share: fc.double({ min: 0, max: 1, noNaN: true }),
+      to: prices,
+    })
+    const sold: fc.Arbitrary<Sale> = fc.record({
+      prices,
+      off: fc.double({ min: 0, max: 1, noNaN: true }),
+      feeMinor: fc.nat(3_00),
+      cardShare: fc.double({ min: 0, max: 1, noNaN: true }),
+    })
+    await fc.assert(
+      fc.asyncProperty(
+        sold,
+        fc.array(step, { maxLength: 5 }),
+        async ({ prices: all, off, ...more }, steps) => {
+          const lines = all.map((price, n) => line(n, price, n % 3 === 0 ? 'other' : 'concert'))
+          let order = soldOrder({ ...more, lines, discountMinor: Math.floor(sum(all) * off) })
+          for (const [n, { what, share, to }] of steps.entries()) {
+            const kept = keptLines(order)
+            const some = kept.slice(0, Math.ceil(kept.length * share))
+            const day = n + 1
+            const taken = to.map((price, at) => line(100 * day + at, price))
+            const next =
+              what === 'void'
+                ? afterStep(
+                    order,
+                    day,
+                    voidPlan(connection, by, { operationId: `op-${day}`, agoMs: () => 0, voidWithinMs: 1 }),
+                  )
+                : what === 'cancel'
+                  ? cancel(order, day)
+                  : what === 'exchange'
+                    ? some.length > 0 && exchange(order, day, some, taken)
+                    : some.length > 0 && refund(order, day, some, share)
+            // A step that the engine refuses leaves the order as it is.
+            order = (await Promise.resolve(next).catch(() => undefined)) || order
+          }
+          const facts = factsOf(order, momentOf)
+          const refundsPaid = order.refunds.filter(({ status }) => status !== 'due')
+          const expected = capturedMinor(order) - sum(refundsPaid.map(({ amountMinor }) => amountMinor))
+          expect(sum(facts.tickets.map(row => row.paid_minor))).toBe(expected)
+          expect(paidMinor(order)).toBe(capturedMinor(order) - sum(order.refunds.map(own => own.amountMinor)))
+          expect(sum(facts.payments.map(row => row.amount_minor))).toBe(expected)
+          expect(sum(facts.tickets.map(row => row.quantity))).toBe(keptLines(order).length)
+          if (keptLines(order).length === 0) expect(sum(facts.tickets.map(row => row.discount_minor))).toBe(0)
+          for (const row of facts.tickets)
+            expect(row.paid_minor + row.due_minor).toBe(row.price_minor - row.discount_minor + row.fee_minor)
+        },
+      ),
+      { numRuns: 150, examples: [discountSpreadAnew] },
+    )
+  })
+})

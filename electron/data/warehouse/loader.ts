@@ -1,0 +1,280 @@
+import type { VenueMoment } from '#shared/base/business-day'
+import type { Connection } from '../../cluster/etcd/model'
+import { mirror } from '../../cluster/etcd/watch'
+import type { Log } from '../../platform/logging/log'
+import { type Aggregate, keyspace, prefixEnd } from '../keyspace'
+import { type Telling, tellings } from './facts/rows'
+import type { AnyTable } from './schema/tables'
+import type { Position, Replacement, Store } from './store'
+import { withBlocks } from './with-blocks'
+
+/** How far the warehouse is. `rebuilding`: everything is read anew, `done` of about `total` records so far. */
+export type LoaderState =
+  | { phase: 'rebuilding'; done: number; total: number }
+  | { phase: 'live'; revision: number }
+  | { phase: 'failed'; problem: string }
+
+export interface LoaderOptions {
+  connection: Connection
+  store: Store
+  momentOf: (at: number) => VenueMoment
+  log: Log
+  onState(state: LoaderState): void
+  /** Called when a venue is edited or another is chosen, which may change the business days. */
+  onVenueChange?(): void
+}
+
+export interface Loader {
+  /** Resolves when everything up to `revision` is in the store. */
+  reached(revision: number): Promise<void>
+  /** Stops after the current write. */
+  close(): Promise<void>
+}
+
+/** Changes are batched: a write's overhead equals a hundred orders, and nobody reads figures faster than this. */
+const betweenWritesMs = 500
+/** How often the position is stored in a quiet house, so that a restart has little to catch up with. */
+const quietPositionMs = 10_000
+/** These are many, and few of them have rows. A rebuild reads them last, and only where they may have any. */
+const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
+
+const erasedKey = keyspace.config.erased.key()
+
+/** The latest state of one key. */
+interface Latest {
+  /** Undefined for a deleted key, unless its rows outlive it: then its last value. */
+  value: string | undefined
+  isGone?: boolean
+  /** The store has no earlier rows for this key. */
+  isFirst: boolean
+}
+
+/**
+ * Keeps `store` in step with the cluster. From the store's position on, changes are written in revision order, in one
+ * transaction with their revision, so that a crash neither loses a change nor counts it twice.
+ */
+export async function startLoader(options: LoaderOptions): Promise<Loader> {
+  const { connection, store, momentOf, log, onState } = options
+  const waiting = new Set<() => void>()
+  let written = 0
+  let pending = new Map<string, Latest>()
+  let position: Position | undefined
+  let writtenAt = Number.NEGATIVE_INFINITY
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isOver = false
+  /** Somebody was erased among the pending changes, or before a rebuild. */
+  let hasErasure = false
+
+  /** One write after another; after one that failed there are no more. */
+  let turn: Promise<void> = Promise.resolve()
+  const inTurn = (work: () => Promise<void>): Promise<void> => {
+    turn = turn.then(async () => {
+      if (isOver) return
+      await work().catch(error => {
+        isOver = true
+        watching.close()
+        log.error(
+          { 'event.action': 'warehouse-failed', err: error },
+          'cannot write the reports’ copy of the sales',
+        )
+        onState({ phase: 'failed', problem: String(error) })
+      })
+    })
+    return turn
+  }
+
+  const writeSoon = () => {
+    timer ??= setTimeout(write, Math.max(0, writtenAt + betweenWritesMs - performance.now()))
+  }
+  const write = () => {
+    timer = undefined
+    return inTurn(async () => {
+      const [changes, to, erases] = [pending, position, hasErasure]
+      const isQuiet = changes.size === 0 && !erases && performance.now() - writtenAt < quietPositionMs
+      if (!to || isQuiet) return
+      pending = new Map()
+      hasErasure = false
+      if (erases) await store.askForPurge()
+      await store.write(replacementsOf(changes, momentOf, log), to)
+      await store
+        .purge(performance.now())
+        .catch((error: unknown) =>
+          log.warn(
+            { 'event.action': 'warehouse-not-purged', err: error },
+            'could not clear erased names out of the reports’ file; will try again in an hour',
+          ),
+        )
+      writtenAt = performance.now()
+      written = to.revision
+      onState({ phase: 'live', revision: written })
+      for (const look of [...waiting]) look()
+    })
+  }
+
+  const after = await store.position()
+  if (after) {
+    position = after
+    written = after.revision
+  }
+  const watching = mirror({
+    connection,
+    log,
+    after,
+    prefix: '',
+    onState: () => {},
+    // Only the watch tells of baskets. Those in a restored backup may have been sold long ago.
+    snapshotPrefixes: [...tellings.values()]
+      .filter(telling => !staysWhenOver(telling))
+      .map(({ kind }) => kind.prefix())
+      .filter(prefix => !readLast.includes(prefix)),
+    onSnapshot() {
+      let done = 0
+      let total = 0
+      pending = new Map()
+      position = undefined
+      void inTurn(async () => {
+        await store.clear()
+        total = await countOf(connection)
+        if (await connection.get(erasedKey)) hasErasure = true
+      })
+      return {
+        take(kvs) {
+          // A pipeline: compute this page while the previous one is written, and read the next while this one is
+          // written.
+          const replacements = replacementsOf(
+            kvs.map(({ key, value }) => [key, { value, isFirst: true }]),
+            momentOf,
+            log,
+          )
+          const before = turn
+          void inTurn(async () => {
+            await store.write(replacements)
+            done += kvs.length
+            onState({ phase: 'rebuilding', done, total: Math.max(done, total) })
+          })
+          return before
+        },
+        async others({ revision }) {
+          await turn
+          return [
+            ...(await withBlocks(store, connection, revision)),
+            ...(await withGifts(connection, revision)),
+          ]
+        },
+        done(snapshot) {
+          position = snapshot
+          writtenAt = Number.NEGATIVE_INFINITY
+          void write()
+        },
+      }
+    },
+    onChanges(revision, changes) {
+      if (!position) throw new Error('A change came before the picture it changes')
+      for (const change of changes) {
+        if (change.key === erasedKey) hasErasure = true
+        const telling = tellingOf(change.key)
+        if (!telling) continue
+        const kv = change.type === 'put' ? change.kv : undefined
+        const earlier = pending.get(change.key)
+        pending.set(change.key, {
+          value: kv?.value ?? (staysWhenOver(telling) ? earlier?.value : undefined),
+          isGone: kv === undefined,
+          isFirst: earlier?.isFirst ?? kv?.version === 1,
+        })
+      }
+      position = { ...position, revision }
+      if (changes.some(({ key }) => isOfVenue(key))) options.onVenueChange?.()
+      writeSoon()
+    },
+  })
+
+  return {
+    reached: revision =>
+      new Promise(resolve => {
+        const look = () => {
+          if (written < revision) return
+          waiting.delete(look)
+          resolve()
+        }
+        waiting.add(look)
+        look()
+      }),
+    async close() {
+      watching.close()
+      clearTimeout(timer)
+      await turn
+      isOver = true
+    },
+  }
+}
+
+async function countOf(connection: Connection): Promise<number> {
+  const { count } = await connection.range(keyspace.order.prefix(), 'order;', { countOnly: true })
+  return count
+}
+
+/** The audit trail, if the house has gift cards, or has imported some and taken them back: it says when a manager issued one. */
+async function withGifts(connection: Connection, revision: number): Promise<string[]> {
+  for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
+    const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })
+    if (count > 0) return [keyspace.audit.prefix()]
+  }
+  return []
+}
+
+/** The rows that replace the stored rows of these keys. */
+function replacementsOf(
+  latest: Iterable<readonly [key: string, latest: Latest]>,
+  momentOf: (at: number) => VenueMoment,
+  log: Log,
+): Replacement[] {
+  const byTable = new Map<AnyTable, { gone: string[]; rows: Record<string, unknown>[]; ended: string[] }>()
+  const of = (table: AnyTable) => {
+    let own = byTable.get(table)
+    if (!own) {
+      own = { gone: [], rows: [], ended: [] }
+      byTable.set(table, own)
+    }
+    return own
+  }
+  for (const [key, { value, isGone, isFirst }] of latest) {
+    const telling = tellingOf(key)
+    const isSilent = value === undefined || telling?.isSilent?.(value)
+    if (!telling || (isSilent && isFirst)) continue
+    const own = telling.kind.parts(key)?.join(':')
+    if (own === undefined) continue
+    const isOver = isGone && staysWhenOver(telling)
+    for (const table of telling.tables) {
+      if (isOver) of(table).ended.push(own)
+      if (!isFirst && !(isOver && isSilent)) of(table).gone.push(own)
+    }
+    if (isSilent) continue
+    try {
+      const read = telling.readWhole?.(value) ?? readValue(telling.kind, value)
+      for (const [table, rows] of telling.rows(read, momentOf, own))
+        of(table).rows.push(...(rows as Record<string, unknown>[]))
+    } catch (error) {
+      // Unreadable values are reported to the admin. Skip this one, so that the reports still work.
+      log.warn(
+        { 'event.action': 'warehouse-skipped', 'etcd.key': key, err: error },
+        'left a value out of the reports: it cannot be read',
+      )
+    }
+  }
+  return [...byTable].map(([table, own]) => ({ table, ...own }))
+}
+
+const isOfVenue = (key: string) =>
+  key.startsWith(keyspace.venue.prefix()) || key === keyspace.config.venue.key()
+
+function tellingOf(key: string): Telling | undefined {
+  return tellings.get(key.slice(0, key.indexOf(':')))
+}
+
+const staysWhenOver = ({ tables }: Telling) => tables.some(table => table.endsIn !== undefined)
+
+function readValue(kind: Aggregate, text: string): unknown {
+  const decoded = kind.decode(text)
+  if (!decoded.ok) throw new Error(decoded.detail)
+  return decoded.value
+}

@@ -1,0 +1,49 @@
+import type { Language } from '#shared/base/language'
+import type { Message } from '#shared/base/message'
+import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/reports/contract'
+import type { SummaryProblem } from '#shared/reports/summaries-contract'
+import type { Credentials } from '../../cluster/etcd/access/model'
+
+/** The settings that the warehouse's process starts with. */
+export interface WarehousePlan {
+  /** The file, or `:memory:`. */
+  file: string
+  endpoints: readonly string[]
+  namespace: string
+  credentials?: Credentials | undefined
+}
+
+/** A day that is over, to be written as a workbook. */
+export interface SummaryPlan {
+  folder: string
+  /** `2026-12-16` */
+  day: string
+  /** The house's IANA time zone. */
+  timeZone: string
+  /** Which terminal writes it. */
+  by: string
+  language: Language
+}
+
+/** The requests that the warehouse's process answers. */
+export interface WarehouseCalls {
+  /** Answers each question, all at one revision. */
+  read(questions: readonly ReportQuestion[]): Promise<ReportPage[]>
+  /** Throws the copy away and makes it anew. */
+  rebuild(): Promise<void>
+  /** Answers one SELECT. */
+  query(sql: string): Promise<QueryAnswer>
+  /** Writes a summary. @returns what is wrong with its folder, if it was not written */
+  writeSummary(plan: SummaryPlan): Promise<SummaryProblem | undefined>
+}
+
+/** From the application: first the plan, then questions. Another plan takes the place of the one before. */
+export type ToWarehouse =
+  | { type: 'begin'; plan: WarehousePlan }
+  | { type: 'ask'; id: number; call: keyof WarehouseCalls; input?: unknown }
+
+export type FromWarehouse =
+  | { type: 'state'; state: WarehouseState }
+  | { type: 'answer'; id: number; value?: unknown }
+  /** The request failed. `detail` gives the reason if the caller can act on it. */
+  | { type: 'refused'; id: number; detail: Message | undefined }

@@ -1,0 +1,64 @@
+import type { Order } from '#shared/orders/order'
+import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
+import type { Connection } from '../../cluster/etcd/model'
+import type { Log } from '../../platform/logging/log'
+import type { Row } from './append'
+import { factsOf, orderTables, rowsByTable } from './facts/order-facts'
+import { startLoader } from './loader'
+import { readReports } from './reports/read'
+import { openStore, type Store } from './store'
+import { type VenueDays, venueDays } from './venue-days'
+
+export interface Copy extends Omit<VenueDays, 'name'> {
+  store: Store
+  revision: number
+}
+
+/** Runs `work` on a temporary in-memory copy of the cluster's current state. The copy does not change meanwhile. */
+export async function withCopyNow<T>(
+  connection: Connection,
+  log: Log,
+  work: (copy: Copy) => Promise<T>,
+): Promise<T> {
+  const { revision: now } = await connection.range('', '\0', { limit: 1 })
+  const { name, momentOf, currency } = await venueDays(connection)
+  const store = await openStore(':memory:', name)
+  try {
+    const loader = await startLoader({ connection, store, momentOf, log, onState: () => {} })
+    await loader.reached(now).finally(loader.close)
+    const loaded = await store.read(reader => reader.runAndReadAll('SELECT revision FROM loaded'))
+    return await work({ store, momentOf, currency, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
+  } finally {
+    store.close()
+  }
+}
+
+/** Reads reports from such a copy. */
+export async function readNow(
+  connection: Connection,
+  question: ReportQuestion,
+  log: Log,
+): Promise<ReportPage> {
+  const [page] = await withCopyNow(connection, log, ({ store, currency }) =>
+    readReports(store, [question], Date.now(), currency),
+  )
+  if (!page) throw new Error('A question has an answer')
+  return page
+}
+
+/** Reduces such a copy from `all` orders to those in `kept`. */
+export function keepOnly(
+  { store, momentOf }: Copy,
+  all: readonly Order[],
+  kept: readonly Order[],
+): Promise<void> {
+  const gone = all.map(order => order.orderId)
+  const rows = kept.flatMap(order => rowsByTable(factsOf(order, momentOf)))
+  return store.write(
+    Object.values(orderTables).map(table => ({
+      table,
+      gone,
+      rows: rows.flatMap<Row>(([own, some]) => (own === table ? some : [])),
+    })),
+  )
+}

@@ -1,0 +1,55 @@
+import { access } from 'node:fs/promises'
+import { isAbsolute, join } from 'node:path'
+import type { SummaryProblem } from '#shared/reports/summaries-contract'
+import { open, rename, rm } from '../../../platform/os/file-system'
+
+/**
+ * Writes a file atomically into an existing folder. An existing file of that name is kept, because another till of the
+ * house may write the same days into the same folder.
+ * @param by tells the partial files of several tills apart
+ */
+export async function writeNew(folder: string, name: string, content: Uint8Array, by: string): Promise<void> {
+  if (!isAbsolute(folder)) throw Object.assign(new Error(`${folder} is no folder here`), { code: 'ENOENT' })
+  const path = join(folder, name)
+  if (await isThere(path)) return
+  const partial = join(folder, `.${name}.${by}.part`)
+  try {
+    const file = await open(partial, 'w')
+    try {
+      await file.writeFile(content)
+      await file.sync()
+    } finally {
+      await file.close()
+    }
+    // Check again: the file may have appeared meanwhile, and network folders have no rename that refuses to overwrite.
+    if (!(await isThere(path))) return await rename(partial, path)
+  } catch (error) {
+    await rm(partial, { force: true }).catch(() => {})
+    throw error
+  }
+  await rm(partial, { force: true })
+}
+
+async function isThere(path: string): Promise<boolean> {
+  try {
+    await access(path)
+    return true
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false
+    throw error
+  }
+}
+
+const problems: Record<string, SummaryProblem | undefined> = {
+  ENOENT: 'missing',
+  ENOTDIR: 'missing',
+  EACCES: 'denied',
+  EPERM: 'denied',
+  EROFS: 'denied',
+  ENOSPC: 'full',
+  EDQUOT: 'full',
+}
+
+/** Turns a write error into a problem that the user can fix. */
+export const problemOf = (error: unknown): SummaryProblem =>
+  problems[String((error as NodeJS.ErrnoException).code)] ?? 'failed'

@@ -1,0 +1,30 @@
+import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/business-day'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace, prefixEnd } from '../keyspace'
+
+/** How this house maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
+export interface VenueDays {
+  name: string
+  momentOf(at: number): VenueMoment
+  /** The one in its settings. */
+  currency: string | undefined
+}
+
+/** By the clock of the venue that this cluster sells for; by UTC before it has one. */
+export async function venueDays(connection: Connection): Promise<VenueDays> {
+  const chosen = await connection.get(keyspace.config.venue.key())
+  const prefix = keyspace.venue.prefix()
+  const { kvs } = await connection.range(prefix, prefixEnd(prefix))
+  const venues = kvs.flatMap(kv => {
+    const venue = keyspace.venue.decode(kv.value)
+    return venue.ok ? [venue.value] : []
+  })
+  const setting = chosen && keyspace.config.venue.decode(chosen.value)
+  const named = setting?.ok ? venues.find(({ venueId }) => venueId === setting.value.venueId) : undefined
+  const { timeZone = 'UTC', businessDayStartsAt = usualDayStart } = named ?? venues[0] ?? {}
+  return {
+    name: `${timeZone} ${businessDayStartsAt}`,
+    momentOf: businessDays(timeZone, businessDayStartsAt),
+    currency: setting?.ok ? setting.value.currency : undefined,
+  }
+}

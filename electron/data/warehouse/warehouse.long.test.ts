@@ -1,0 +1,143 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { Connection } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import type { TestCluster } from '../../tools/testing/cluster'
+import { quietLog } from '../../tools/testing/log'
+import { eventually } from '../../tools/testing/patience'
+import { cash, standing, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
+import { openSmallVenue, smallVenue } from '../../tools/testing/venue'
+import { workerCluster } from '../../tools/testing/worker-cluster'
+import { keyspace } from '../keyspace'
+import { createWarehouse, type Warehouse } from '.'
+import { openStore } from './store'
+
+/*
+ * The reporting copy as a terminal runs it: in a separate process, which may end at any moment. The timeout is long
+ * because that process takes seconds to start from source, and has a low priority.
+ */
+vi.setConfig({ testTimeout: 150_000 })
+
+const { adultMinor } = smallVenue.floor
+const today = new Date().toISOString().slice(0, 10)
+
+let cluster: TestCluster
+let keys: Connection
+let till: TestTerminal
+let folder: string
+let warehouse: Warehouse
+
+beforeAll(async () => {
+  cluster = await workerCluster()
+})
+
+beforeEach(async () => {
+  const namespace = cluster.freshNamespace()
+  keys = cluster.connection(namespace)
+  await openSmallVenue(keys)
+  till = await startTerminal(cluster, { namespace })
+  folder = await mkdtemp(join(tmpdir(), 'box-office-warehouse-'))
+  warehouse = openWarehouse()
+})
+
+afterEach(async () => {
+  await warehouse.close()
+  await till[Symbol.asyncDispose]()
+  await rm(folder, { recursive: true, force: true })
+})
+
+const file = () => join(folder, 'warehouse.duckdb')
+const openWarehouse = () =>
+  createWarehouse(() => ({ file: file(), endpoints: cluster.endpoints, namespace: keys.namespace }), quietLog)
+
+const sell = (count: number) =>
+  till.selling.sellAtOnce(till.seller, {
+    orderId: newId(),
+    wanted: standing(count),
+    expectedMinor: count * adultMinor,
+    payments: cash(count * adultMinor),
+  })
+
+/** What was taken today, as soon as the copy can say it. */
+const taken = async () => {
+  const filter = { from: '2020-01-01', until: today }
+  const [page] = await warehouse.read([{ names: ['overview'], filter }])
+  return page?.reports[0]?.rows[0]?.[4]
+}
+const untilTaken = (minor: number) =>
+  vi.waitFor(async () => expect(await taken()).toBe(minor), { timeout: 50_000, interval: 100 })
+
+it('tells of a sale soon after it, and goes on when its process was killed at any moment', async () => {
+  await sell(1)
+  await untilTaken(adultMinor)
+  for (let sold = 2; sold <= 3; sold++) {
+    await sell(1)
+    process.kill(warehouse.pid() ?? 0, 'SIGKILL')
+    await untilTaken(sold * adultMinor)
+  }
+})
+
+it('tells days as the venue does, from the moment it changes them', async () => {
+  const tellDaysIn = (timeZone: string) => {
+    const venue = { venueId: 'house', name: 'The House', city: 'Lisbon', capacity: 220, timeZone }
+    return keys.txn({
+      compare: [],
+      success: [put(keyspace.venue.key('house'), keyspace.venue.encode(venue))],
+    })
+  }
+  const hours = async () => (await warehouse.query('SELECT DISTINCT hour FROM orders')).rows[0]?.[0]
+  await tellDaysIn('Etc/GMT-2')
+  await sell(1)
+  await untilTaken(adultMinor)
+  const before = Number(await hours())
+  await tellDaysIn('Etc/GMT-5')
+  await vi.waitFor(async () => expect(await hours()).toBe((before + 3) % 24), {
+    timeout: 50_000,
+    interval: 100,
+  })
+})
+
+it('stops when the disk is full, while selling goes on, and is made anew when there is room', async () => {
+  await sell(1)
+  await untilTaken(adultMinor)
+  const limitFiles = (bytes: string) =>
+    execFileSync('prlimit', ['--pid', String(warehouse.pid()), `--fsize=${bytes}:`])
+  limitFiles('4096')
+  await sell(1)
+  await vi.waitFor(() => expect(warehouse.state()).toMatchObject({ phase: 'failed' }), { timeout: 50_000 })
+  await sell(1)
+  await expect(taken()).rejects.toMatchObject({ code: 'REPORTS_NOT_READY' })
+  limitFiles('unlimited')
+  await warehouse.rebuild()
+  await untilTaken(3 * adultMinor)
+})
+
+/** Ways to make the copy's file unreadable. */
+const unreadable: Record<string, () => Promise<() => void>> = {
+  async 'a broken file'() {
+    await writeFile(file(), 'this was a database once')
+    return () => {}
+  },
+  async 'a file that another program has open'() {
+    const other = await openStore(file(), 'UTC')
+    return () => other.close()
+  },
+}
+it.each(Object.entries(unreadable))(
+  'cannot read %s, and makes the copy anew when it is told to',
+  async (_, make) => {
+    await warehouse.close()
+    const letGo = await make()
+    await sell(2)
+    warehouse = openWarehouse()
+    await expect(taken()).rejects.toMatchObject({ code: 'REPORTS_NOT_READY' })
+    await eventually(() => expect(warehouse.state()).toMatchObject({ phase: 'failed' }))
+    letGo()
+    await warehouse.rebuild()
+    await untilTaken(2 * adultMinor)
+  },
+)

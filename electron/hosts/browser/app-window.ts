@@ -1,0 +1,95 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFile } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { programName } from '../../platform/installation'
+import { platform } from '../../platform/os'
+import { mkdir } from '../../platform/os/file-system'
+import type { Flags } from '../launch/flags'
+import { type Browser, findBrowser } from './find-browser'
+
+/** A browser's process that shows the application, or that has handed the window to a browser that was there already. */
+export interface AppWindow {
+  /** Resolves with whether the process has failed. */
+  ended: Promise<boolean>
+  /** False for a tab of the default browser, whose end we cannot see. */
+  isOwn: boolean
+}
+
+export type Showing = Pick<Flags, 'dataDir' | 'window'>
+
+/** Why no window can be opened; the address has to be opened by hand. */
+export type NoWindow = 'noDisplay' | 'noBrowser' | 'browserFailed'
+
+/**
+ * Opens the application in a window of its own, with a browser profile of its own, so that no extension and no
+ * history of the person's browser is near the till. The window is closed when `closing` aborts. Without a Chromium,
+ * the default browser shows the page.
+ */
+export async function openAppWindow(
+  { dataDir, window: isKiosk }: Showing,
+  address: string,
+  closing?: AbortSignal,
+): Promise<AppWindow | NoWindow> {
+  if (!platform.session.hasDisplay()) return 'noDisplay'
+  const browser = findBrowser()
+  if (!browser) return openInDefaultBrowser(await openingPage(join(dataDir, 'browser'), address))
+  const profile = profileFolder(browser, dataDir)
+  const page = await openingPage(profile, address)
+  const child = spawn(browser.path, browserArguments(page, profile, isKiosk), { stdio: 'ignore' })
+  closing?.addEventListener('abort', () => child.kill(), { once: true })
+  const ended = new Promise<boolean>(resolve => child.once('exit', status => resolve(status !== 0)))
+  try {
+    await once(child, 'spawn')
+  } catch {
+    return 'noBrowser'
+  }
+  return { ended, isOwn: true }
+}
+
+async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindow> {
+  return (await platform.session.open(page)) ? { ended: Promise.resolve(false), isOwn: false } : 'noBrowser'
+}
+
+/**
+ * A page that leads to `address`. Whoever is logged in on this computer may see a command line, but only the owner
+ * may read this file: so the token is not told.
+ */
+async function openingPage(profile: string, address: string): Promise<string> {
+  await mkdir(profile, { recursive: true, mode: 0o700 })
+  const path = join(profile, 'open.html')
+  const page = `<!doctype html><meta charset="utf-8"><meta name="referrer" content="no-referrer">
+<meta http-equiv="refresh" content="0;url=${address}"><title>TickETCD Box Office</title>\n`
+  await writeFile(path, page, { mode: 0o600 })
+  return pathToFileURL(path).href
+}
+
+function profileFolder(browser: Browser, dataDir: string): string {
+  return browser.boxedFolder === undefined
+    ? join(dataDir, 'browser')
+    : join(browser.boxedFolder, 'TickETCD Box Office', basename(dataDir))
+}
+
+function browserArguments(url: string, profile: string, isKiosk: boolean): string[] {
+  return [
+    `--app=${url}`,
+    `--user-data-dir=${profile}`,
+    // Ties the window to its menu entry and icon.
+    `--class=${programName}`,
+    // A Chromium without its language packs would tell the page that this computer speaks English.
+    `--accept-lang=${Intl.DateTimeFormat().resolvedOptions().locale}`,
+    '--disable-features=Translate',
+    '--no-first-run',
+    '--no-default-browser-check',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
+    // In a foyer, no gesture may zoom the page or lead away from it.
+    ...(isKiosk
+      ? ['--kiosk', '--disable-pinch', '--overscroll-history-navigation=0']
+      : ['--window-size=1440,900']),
+    // Chromium refuses to run as root with its sandbox, and would show a warning without the second flag.
+    ...(process.getuid?.() === 0 ? ['--no-sandbox', '--test-type'] : []),
+  ]
+}

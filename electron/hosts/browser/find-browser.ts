@@ -1,0 +1,53 @@
+import { accessSync, constants, realpathSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { posix } from 'node:path'
+import { platform } from '../../platform/os'
+import type { Locations } from '../../platform/os/model'
+
+/** The facts about a machine that the search for a browser needs. Default: this machine. */
+export interface Machine {
+  locations: Locations
+  environment: NodeJS.ProcessEnv
+  home: string
+  /** Whether there is a program at `path`. */
+  isProgram(path: string): boolean
+  /** Where a path leads when every link is followed. */
+  realPath(path: string): string
+}
+
+export interface Browser {
+  path: string
+  /** Set for a browser that Ubuntu's snap confines: the only folder that it may write to. */
+  boxedFolder?: string
+}
+
+/** The first Chromium of any brand on this machine, or the one that `TICKETCD_BROWSER` names. */
+export function findBrowser(machine: Machine = thisMachine): Browser | undefined {
+  const path = candidates(machine).find(machine.isProgram)
+  return path === undefined ? undefined : { path, ...boxOf(path, machine) }
+}
+
+function candidates({ locations, environment, home }: Machine): string[] {
+  const named = environment.TICKETCD_BROWSER
+  return named ? [named] : locations.browsers({ environment, home: () => home })
+}
+
+function boxOf(path: string, { home, realPath }: Machine): Pick<Browser, 'boxedFolder'> {
+  const isSnap = path.startsWith('/snap/') || realPath(path).endsWith('/snap')
+  return isSnap ? { boxedFolder: posix.join(home, 'snap', 'chromium', 'common') } : {}
+}
+
+const thisMachine: Machine = {
+  locations: platform.locations,
+  environment: process.env,
+  home: homedir(),
+  isProgram(path) {
+    try {
+      accessSync(path, constants.X_OK)
+      return true
+    } catch {
+      return false
+    }
+  },
+  realPath: path => realpathSync(path),
+}

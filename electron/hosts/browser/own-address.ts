@@ -1,0 +1,40 @@
+import { keptIn } from '../../cluster/data-folder'
+import { type BrowserHost, type BrowserHostOptions, PortTaken, startBrowserHost } from '.'
+
+type Options = Omit<BrowserHostOptions, 'port' | 'token'>
+
+/**
+ * Starts the host at the address that this data folder used last. Open pages then find their till again, and the
+ * browser keeps the settings that it stores per port, such as the theme.
+ *
+ * @param port where to listen; 0 for the last port, or for a free one if there is no last port or it is taken
+ * @throws PortTaken
+ */
+export async function startAtOwnAddress(
+  dataDir: string,
+  port: number,
+  options: Options,
+): Promise<BrowserHost> {
+  const kept = keptIn(dataDir).browserHost
+  const last = await kept.read()
+  const host = await startAt(port, last, options)
+  const { port: usedPort, searchParams } = new URL(host.address)
+  const used = { port: Number(usedPort), token: searchParams.get('token') ?? '' }
+  if (used.port !== last?.port || used.token !== last.token) await kept.write(used)
+  return host
+}
+
+async function startAt(
+  port: number,
+  last: { port: number; token?: string | undefined } | undefined,
+  options: Options,
+): Promise<BrowserHost> {
+  if (!last || (port !== 0 && port !== last.port)) return startBrowserHost({ ...options, port })
+  try {
+    return await startBrowserHost({ ...options, port: last.port, token: last.token })
+  } catch (error) {
+    if (port !== 0 || !(error instanceof PortTaken)) throw error
+    // Use a new token too: a reloaded page may have sent the old one to the program that now has the port.
+    return startBrowserHost({ ...options, port: 0 })
+  }
+}

@@ -1,0 +1,97 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { messageIn } from '#shared/languages/coded'
+import { version } from '../../../package.json'
+import { type PagePort, servePages } from '../../application/router/serve'
+import { forAudience, pageFiles } from '../../application/web/serving/page-files'
+import { type RunRecord, startFailure } from '../../cluster/data-folder'
+import { restartStatus } from '../../platform/installation'
+import { platform } from '../../platform/os'
+import { FlagFailure, type Flags, parseFlags, USAGE } from '../launch/flags'
+import { type Launch, launch } from '../launch/launch'
+import { openAppWindow } from './app-window'
+import { startAtOwnAddress } from './own-address'
+import { print, say, sayAddress, sayOnDesktop } from './say'
+import { forever, showUntilClosed } from './show'
+
+/** The browser host: the application on plain Node, its page in a browser on this computer. @returns the exit status */
+export async function runHost(args: readonly string[]): Promise<number> {
+  try {
+    if (args.includes('--version')) await print(version)
+    else if (args.includes('--help')) await print(USAGE)
+    else return await run(parseFlags(args))
+    return 0
+  } catch (error) {
+    const sentence = error instanceof Error ? error.message : String(error)
+    say(sentence)
+    if (error instanceof FlagFailure) say(USAGE)
+    else if (!args.includes('--headless')) await sayOnDesktop(messageIn(error))
+    return error instanceof FlagFailure ? 2 : 1
+  }
+}
+
+async function run(flags: Flags): Promise<number> {
+  const launched = await launch(flags, 'browser', version)
+  if (launched.outcome === 'owned') return runOwned(flags, launched)
+  await showRunning(flags, launched.record)
+  return 0
+}
+
+/** The build puts this module into `out/main`, or into a folder of chunks below it. */
+function pageFolder(): string {
+  const beside = join(import.meta.dirname, '..', 'renderer')
+  return existsSync(beside) ? beside : join(import.meta.dirname, '..', '..', 'renderer')
+}
+
+/** Runs the application in this process, which owns the data folder. */
+async function runOwned(flags: Flags, launched: Launch): Promise<number> {
+  const { log, folder } = launched
+  try {
+    const files = await pageFiles(pageFolder())
+    // The server starts first, so that a browser can load the page while the cluster comes up.
+    const host = await startAtOwnAddress(flags.dataDir, flags.port, {
+      files: flags.window ? forAudience(files) : files,
+      servePage: (port: PagePort) => servePage(port),
+      log,
+    })
+    const signal = new Promise<void>(platform.session.onEnd)
+    const app = launched.start(files)
+    const servePage = servePages(app, log)
+    const closing = new AbortController()
+    try {
+      await folder.publish({ address: host.address })
+      const shown = flags.headless ? forever() : showUntilClosed(flags, host, app, closing.signal)
+      const announced = app.endpoints.then(async endpoints => {
+        if (flags.headless) await announce(host.address, endpoints)
+      })
+      const failed = Promise.all([announced, app.ready]).then(forever)
+      return (await Promise.race([signal, shown, app.endWanted, failed])) === 'restart' ? restartStatus : 0
+    } finally {
+      await launched.sayEnding()
+      closing.abort()
+      await host.close()
+    }
+  } catch (error) {
+    log.error({ 'event.action': 'host-failed', err: error }, 'the application stops because of a failure')
+    throw startFailure(flags.dataDir, error)
+  } finally {
+    await launched.close()
+  }
+}
+
+/** Another process already runs the application, so this process only opens a window on it. */
+async function showRunning(flags: Flags, running: RunRecord): Promise<void> {
+  if (running.address === undefined)
+    throw new Error(
+      `The desktop application (process ${running.pid}) is already using ${flags.dataDir}: use its window, or close it.`,
+    )
+  say(`TickETCD Box Office is already running (process ${running.pid}).`)
+  if (flags.headless) return announce(running.address, running.endpoints ?? [])
+  const window = await openAppWindow(flags, running.address)
+  await (typeof window === 'string' ? sayAddress(window, running.address) : window.ended)
+}
+
+/** The line that scripts wait for. */
+function announce(url: string, endpoints: readonly string[]): Promise<void> {
+  return print(JSON.stringify({ url, endpoints }))
+}

@@ -1,0 +1,57 @@
+import { apiKeyRequest, apiTasks, callsPerMinute, unpaidShare } from '#shared/api/api-keys'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
+import { formatVersions } from '../../data/keyspace'
+import { systemClock } from '../../platform/clock'
+import { makeApiKey } from '../../services/api/keys'
+import { reachesNow } from '../../terminal/format-version'
+import { withCluster } from './cluster-access'
+import { type Command, CommandFailure } from './command'
+import { commandActor, commandAuditLog } from './trail'
+
+const problems: Record<string, string> = {
+  name: 'api-key takes one name of at most 60 characters.',
+  task: `--task wants one of ${apiTasks.join(', ')}.`,
+  perMinute: `--per-minute wants a number from 1 to ${callsPerMinute.atMost}.`,
+  sharePercent: '--share wants a number from 1 to 100.',
+}
+
+export const apiKeyCommand: Command = {
+  usage: 'NAME --task TASK [--per-minute N] [--share N]',
+  help: `Makes a key with which a program calls the API, and prints it. It is not shown again.
+
+  --task TASK        what the program may do: ${apiTasks.join(', ')}
+  --per-minute N     how many calls each till answers in a minute (${callsPerMinute.usually})
+  --share N          the percentage of an event that a key for selling may keep unpaid (${unpaidShare.usually})`,
+  options: { task: { type: 'string' }, 'per-minute': { type: 'string' }, share: { type: 'string' } },
+
+  async run(invocation) {
+    const { positionals, values, flags, io } = invocation
+    const { data: request, error } = apiKeyRequest.safeParse({
+      keyId: newId(),
+      name: positionals.length === 1 ? positionals[0] : undefined,
+      task: values.task,
+      perMinute: Number(values['per-minute'] ?? callsPerMinute.usually),
+      ...(values.share !== undefined && { sharePercent: Number(values.share) }),
+    })
+    if (!request) throw new CommandFailure(problems[String(error.issues[0]?.path[0])] ?? error.message, 2)
+    if (request.sharePercent && request.task !== 'sell')
+      throw new CommandFailure('--share goes only with --task sell.', 2)
+    const { secret } = await withCluster(invocation, async connection => {
+      if (request.task === 'sell' && (await reachesNow(connection, formatVersions.changes)))
+        request.sharePercent ??= unpaidShare.usually
+      return makeApiKey(
+        { connection, auditLog: commandAuditLog(connection), clock: systemClock },
+        commandActor(),
+        request,
+      )
+    }).catch((failure: unknown) => {
+      if (!isRefusal(failure, 'EDITED_MEANWHILE') || failure.data.what !== request.name) throw failure
+      throw new CommandFailure(
+        `There is a key called "${request.name}". Choose another name, or revoke it under Admin → Other programs.`,
+      )
+    })
+    io.out(flags.json ? JSON.stringify({ key: secret, ok: true }) : secret)
+    return 0
+  },
+}

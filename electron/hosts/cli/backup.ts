@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { englishOf } from '#shared/languages/coded'
+import { checkBackup } from '../../checks/audit/check-backup'
+import { givingWay } from '../../checks/audit/giving-way'
+import { defaultCacheDir } from '../../cluster/data-folder'
+import { saveSnapshot } from '../../cluster/etcd/backup/snapshot-file'
+import { obtainEtcd } from '../../cluster/etcd/local'
+import { reportBackup } from './audit/report'
+import { withCluster } from './cluster-access'
+import type { Command } from './command'
+import { checkTarget, fileOf } from './file-argument'
+import { progressLines } from './progress'
+
+/** `cli backup FILE`: saves the whole cluster to one file and verifies that file. */
+export const backupCommand: Command = {
+  usage: 'FILE',
+  help: `Saves the whole cluster to FILE, restores it to a temporary cluster and audits it there. Selling continues meanwhile. An
+existing FILE is replaced only once the new one is complete. The exit status is 0 only if the backup can be restored and
+passes every rule.
+
+With --json the last line is {"ok","revision","keys","bytes"}.`,
+  options: {},
+
+  async run(invocation) {
+    const { io } = invocation
+    const path = fileOf('backup', invocation)
+    checkTarget(path)
+    return withCluster(invocation, async (connection, log) => {
+      if (existsSync(path)) io.err(`Replacing ${path}.`)
+      await saveSnapshot(connection, path)
+      io.err('Restoring the backup to a temporary cluster, to verify it')
+      const binary = await obtainEtcd({
+        cacheDir: defaultCacheDir(),
+        data: path,
+        log,
+        onProgress: step => io.err(englishOf(step)),
+      })
+      const { namespace, credentials } = connection.access
+      const checked = await checkBackup({ path, binary, namespace, credentials, isNew: true }, log, {
+        giveWay: givingWay(connection),
+        onProgress: progressLines(io, 'Verifying'),
+      })
+      // The check writes the file again if the house has erased somebody, so only now is its size known.
+      const { size: bytes } = await stat(path)
+      io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB to ${path}.`)
+      return reportBackup(invocation, checked, { revision: checked.revision, keys: checked.keys, bytes })
+    })
+  },
+}

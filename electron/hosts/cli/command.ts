@@ -1,0 +1,58 @@
+import type { ClusterAccess } from '../../cluster/etcd/access/model'
+import type { Options, Values } from '../launch/options'
+
+/** Which cluster a command works on, and how it answers. */
+export interface CommonFlags extends ClusterAccess {
+  /** The data folder whose cluster is used if no endpoints are given. */
+  dataDir: string
+  /** The last line of standard output is one JSON value. */
+  json: boolean
+}
+
+/** One call of a command. */
+export interface Invocation {
+  flags: CommonFlags
+  /** The command's own flags, as they were given. */
+  values: Values
+  positionals: readonly string[]
+  io: Io
+  /** Aborted by the first Ctrl+C. The command should then clean up and return. */
+  signal: AbortSignal
+}
+
+/** Where a command writes: answers to `out`, everything else to `err`, a line at a time. */
+export interface Io {
+  out(line: string): void
+  err(line: string): void
+}
+
+export interface Command {
+  /** The text after the command's name on the first line of its help, such as `[--events N]`. */
+  usage: string
+  /** The rest of its help: what it does, then its flags. */
+  help: string
+  options: Options
+  /** @returns the exit status; 0 only if the command succeeded */
+  run(invocation: Invocation): Promise<number>
+}
+
+/** A command that uses neither a data folder nor an existing cluster, so it takes only its own flags. */
+export interface StandaloneCommand extends Omit<Command, 'run'> {
+  isStandalone: true
+  run(invocation: Omit<Invocation, 'flags'>): Promise<number>
+}
+
+/** A failure that is printed as one sentence, without a stack. Exit status 2: wrong usage; 1: the work failed. */
+export class CommandFailure extends Error {
+  override readonly name = 'CommandFailure'
+  constructor(
+    message: string,
+    readonly exitStatus: 1 | 2 = 1,
+    options?: ErrorOptions,
+  ) {
+    super(message, options)
+  }
+}
+
+export const storeIsFull =
+  'The house’s storage is full. An admin makes room under Cluster → Health. The application’s own nodes also raise their limit when they start again.'

@@ -1,0 +1,133 @@
+import { join } from 'node:path'
+import type { Topology } from '#shared/computers/topology'
+import { keptIn, lastTillFolder, readAccess } from '../../../cluster/data-folder'
+import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
+import { type NodeAgent, refused } from '../../../cluster/node-agent'
+import { keyspace } from '../../../data/keyspace'
+import { type Tills, topologyOf } from '../../../services/computers/topology'
+import { withCluster } from '../cluster-access'
+import { type Command, CommandFailure, type Invocation } from '../command'
+import { commandActor, commandAuditLog, trailId } from '../trail'
+import { ownFolder } from './own-folder'
+import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-node-agent'
+
+/** Enough to copy some gigabytes twice. */
+const changesWithinMs = 10 * 60_000
+
+export const computersCommand: Command = {
+  usage: '[--votes 1|3] [--sell-here]',
+  help: `Lists the house's computers, and says whether it can sell and how many computers may fail.
+
+  --votes 3          gives three computers a vote each: two of them must then be on whenever anybody sells
+  --votes 1          goes back to one main computer and a copy. If this computer votes, it is the main one
+  --sell-here        answers the question after a power cut: nobody has taken over at the silent computer
+
+It ends when the change is done. With --json the last line is {"canSell","mayFail","computers":[{"till","role","isOn"}],"ok"}.`,
+  options: { votes: { type: 'string' }, 'sell-here': { type: 'boolean' } },
+
+  async run(invocation) {
+    const { flags, values, io } = invocation
+    const votes = votesIn(values.votes)
+    const topology = await withNodeAgent(ownFolder('computers', invocation), async nodeAgent => {
+      if (!nodeAgent && votes === 3) throw refused('too-few')
+      if (nodeAgent) await topologyWhen(nodeAgent, hasStarted)
+      if (nodeAgent && values['sell-here']) await sellHere(nodeAgent)
+      if (nodeAgent && votes) await setVotes(nodeAgent, votes, invocation)
+      return look(nodeAgent, invocation)
+    })
+    const { canSell, mayFail } = topology
+    const computers = topology.computers.map(({ till = null, role, isOn }) => ({ till, role, isOn }))
+    for (const line of linesOf(topology)) (flags.json ? io.err : io.out)(line)
+    if (flags.json) io.out(JSON.stringify({ canSell, mayFail, computers, ok: true }))
+    return 0
+  },
+}
+
+function votesIn(given: string | boolean | undefined): 1 | 3 | undefined {
+  if (given === undefined) return undefined
+  if (given === '1' || given === '3') return given === '1' ? 1 : 3
+  throw new CommandFailure(`--votes takes 1 or 3, not "${given}".`, 2)
+}
+
+async function sellHere(nodeAgent: NodeAgent): Promise<void> {
+  await nodeAgent.ask('sellHere')
+  const { stop } = await topologyWhen(
+    nodeAgent,
+    topology => hasStarted(topology) && topology.stop?.is !== 'asking',
+  )
+  if (stop) throw new CommandFailure(stopSentence(stop))
+}
+
+async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocation): Promise<void> {
+  // A script gets here right after the third computer's start.
+  await topologyWhen(
+    nodeAgent,
+    ({ computers }) => computers.filter(one => one.keepsData && one.isOn).length >= votes,
+    5_000,
+  )
+  await nodeAgent.ask('setVotes', { votes })
+  invocation.io.err('The computers change their votes. Selling goes on.')
+  const isDone = ({ computers, isChanging }: Topology) =>
+    !isChanging &&
+    computers.some(({ node }) => node === 'leads') &&
+    computers.filter(({ role }) => role === 'voter').length === votes
+  if (!isDone(await topologyWhen(nodeAgent, isDone, changesWithinMs)))
+    throw new CommandFailure('The change is not done yet. It goes on by itself while the computers are on.')
+  const entry = {
+    actor: commandActor().username,
+    action: 'votes-chosen',
+    subject: keyspace.terminal.key(trailId),
+    detail: { votes },
+  } as const
+  await withCluster(invocation, connection =>
+    commandAuditLog(connection).administer({ compare: [], success: [], entry }),
+  )
+}
+
+/** A house with the alarm that keeps its nodes from saving, if there is one. */
+type Seen = Topology & { alarm: string | undefined }
+
+async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): Promise<Seen> {
+  const { dataDir } = invocation.flags
+  const saved = await readAccess(dataDir)
+  const tills = nodeAgent?.state().house.stop
+    ? undefined
+    : await withCluster(invocation, readTills).catch((error: unknown) => {
+        if (!nodeAgent && !(error instanceof ClusterFailure)) throw error
+        return undefined
+      })
+  const topology = topologyOf(nodeAgent?.state().house, tills, {
+    runBy: saved ? (saved.hosts ? 'inviting-till' : 'others') : 'this-till',
+    canSell: tills !== undefined,
+    isSilent: tills === undefined,
+    inviter: saved?.hosts?.[0],
+    own: await keptIn(join(dataDir, await lastTillFolder(dataDir, saved?.folder))).terminalId.read(),
+  })
+  return { ...topology, canSell: topology.canSell && !tills?.alarm, alarm: tills?.alarm }
+}
+
+async function readTills(connection: Connection): Promise<Tills & Pick<Seen, 'alarm'>> {
+  const tills: Tills = { terminals: new Map(), presences: new Map() }
+  for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
+    for (const till of kvs.map(kv => keyspace.terminal.read(kv))) tills.terminals.set(till.terminalId, till)
+  for await (const { kvs } of connection.pages(keyspace.presence.prefix()))
+    for (const sign of kvs.map(kv => keyspace.presence.read(kv))) tills.presences.set(sign.terminalId, sign)
+  const [raised] = await connection.care.alarms()
+  return { ...tills, alarm: raised?.alarm }
+}
+
+function linesOf({ computers, canSell, mayFail, stop, alarm }: Seen): string[] {
+  // The others do not talk to such a computer, so it knows nothing of them.
+  if (stop?.is === 'shut-out' || stop?.is === 'clone') return [stopSentence(stop)]
+  const width = Math.max(0, ...computers.map(({ name }) => name.length))
+  const rows = computers.map(({ name, role, isOn, node, problem }) =>
+    [name.padEnd(width), role.padEnd(5), isOn ? 'on ' : 'off', node, problem].filter(Boolean).join('  '),
+  )
+  const why = alarm === 'NOSPACE' ? 'The house’s storage is full.' : 'Stored data is damaged.'
+  if (alarm) return [...rows, `Selling is stopped. ${why} See Cluster → Health.`]
+  if (!canSell) return [...rows, `Selling is stopped. ${stop ? stopSentence(stop) : 'No node answers.'}`]
+  return [
+    ...rows,
+    `The house can sell. ${mayFail > 0 ? 'Any one computer may fail.' : 'No computer with a vote may fail now.'}`,
+  ]
+}

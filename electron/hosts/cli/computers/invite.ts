@@ -1,0 +1,38 @@
+import { isIPv4 } from 'node:net'
+import { readRunning } from '../../../cluster/data-folder'
+import { startCommand } from '../../../platform/installation'
+import { callAt } from '../../../platform/processes/control'
+import { addressNear } from '../../../services/tills/invitations/own-addresses'
+import type { TillOrders } from '../../../terminal/till-orders'
+import { type Command, CommandFailure } from '../command'
+import { commandActor } from '../trail'
+import { ownFolder } from './own-folder'
+
+export const inviteCommand: Command = {
+  usage: '[--keeps-data] [--address IP]',
+  help: `Prints a code with which one more computer joins the house, within half an hour. The application must run on this data
+folder until then.
+
+  --keeps-data       that computer stays in the house, on a cable, and keeps a copy of everything
+  --address IP       where it reaches this computer; by default this computer's first address
+
+With --json the last line is {"code","ok"}.`,
+  options: { 'keeps-data': { type: 'boolean' }, address: { type: 'string' } },
+
+  async run(invocation) {
+    const { flags, values, io } = invocation
+    const dataDir = ownFolder('invite', invocation)
+    const address = String(values.address ?? addressNear(undefined))
+    if (!isIPv4(address))
+      throw new CommandFailure(`--address takes an address such as 192.168.1.20, not "${address}".`, 2)
+    const { control } = (await readRunning(dataDir)) ?? {}
+    if (!control)
+      throw new CommandFailure(`The application does not run on ${dataDir}. Start it, then invite.`)
+    const till = await callAt<TillOrders>(control)
+    const wanted = { by: commandActor().username, address, keepsData: values['keeps-data'] === true }
+    const code = await till.ask('invite', wanted).finally(till.close)
+    io.err(`On the other computer, enter this code, or run: ${startCommand()} --join CODE`)
+    io.out(flags.json ? JSON.stringify({ code, ok: true }) : code)
+    return 0
+  },
+}

@@ -1,0 +1,48 @@
+import pino from 'pino'
+import type { Stop, Topology } from '#shared/computers/topology'
+import { readAccess } from '../../../cluster/data-folder'
+import { followNodeAgent, type NodeAgent } from '../../../cluster/node-agent'
+import { statesOf } from '../../../terminal/states'
+
+/** Runs `work` with the data folder's keeper, which is started for it if need be; or with none, if the folder has none. */
+export async function withNodeAgent<T>(
+  dataDir: string,
+  work: (nodeAgent: NodeAgent | undefined) => Promise<T>,
+): Promise<T> {
+  const { keeper: folder } = (await readAccess(dataDir)) ?? {}
+  const log = pino({ level: 'error' }, pino.destination(2))
+  const nodeAgent = folder === undefined ? undefined : await followNodeAgent({ dataDir, keeper: folder, log })
+  return work(nodeAgent).finally(nodeAgent?.close)
+}
+
+/** @returns the house as soon as it is as wanted, or as it is when the time is up */
+export async function topologyWhen(
+  nodeAgent: NodeAgent,
+  isWanted: (topology: Topology) => boolean,
+  withinMs = 20_000,
+): Promise<Topology> {
+  for await (const { house: topology } of statesOf(nodeAgent, AbortSignal.timeout(withinMs)))
+    if (isWanted(topology)) break
+  return nodeAgent.state().house
+}
+
+export const hasStarted = ({ stop }: Topology): boolean => stop?.is !== 'starting'
+
+export function stopSentence(stop: Stop): string {
+  switch (stop.is) {
+    case 'starting':
+      return 'The computers have not chosen a leader yet.'
+    case 'switch-on':
+      return `Switch on ${stop.needed < stop.names.length ? `${stop.needed} of these: ` : ''}${stop.names.join(', ')}. Selling then starts by itself.`
+    case 'asking':
+      return `No answer from ${stop.names.join(', ')}. If nobody has taken over there, run: computers --sell-here`
+    case 'damaged':
+      return `The data of ${stop.names.join(', ')} is lost or does not start. Take over, or restore a backup.`
+    case 'taking-over':
+      return 'This computer is taking over.'
+    case 'shut-out':
+      return 'This computer was replaced or reported stolen. Start it with --join and a new code.'
+    case 'clone':
+      return 'This computer is a clone of one that runs. Start it with --join and a code of its own.'
+  }
+}

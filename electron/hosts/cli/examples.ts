@@ -1,0 +1,35 @@
+import { type ExampleName, exampleNames, exampleSql, fieldsOf } from '#shared/imports/examples'
+import { adminText } from '#shared/languages/en/cluster/admin'
+import { withCluster } from './cluster-access'
+import { CommandFailure, type Invocation } from './command'
+import { statusOfFound } from './found'
+
+const usageOf = (name: ExampleName) => [name, ...fieldsOf(name).map(field => `[${field}=…]`)].join(' ')
+
+export const examplesHelp = `TickETCD's four sample queries are saved under these names. Their rows are the answers' own, with amounts in the
+currency's smallest unit. A field that is left out matches everything.
+
+${exampleNames.map(name => `  ${usageOf(name).padEnd(44)}${adminText.salesQuery.exampleNames[name]}`).join('\n')}`
+
+/** `cli query EXAMPLE`: answers a saved example of the query window. */
+export async function runExample(name: ExampleName, invocation: Invocation): Promise<number> {
+  const { flags, io, positionals } = invocation
+  const asked = positionals.slice(1).map(given => {
+    const [, field = '', value = ''] = /^(\w+)=(.*)$/s.exec(given) ?? []
+    if (!fieldsOf(name).includes(field)) throw new CommandFailure(`Write: query ${usageOf(name)}`, 2)
+    return [field, value]
+  })
+  // Reading keys needs no DuckDB.
+  const { withCopyNow } = await import('../../data/warehouse/read-now')
+  const { queryCopy } = await import('../../data/warehouse/reports/query')
+  const { revision, columns, more, ...answer } = await withCluster(invocation, (connection, log) =>
+    withCopyNow(connection, log, ({ store }) =>
+      queryCopy(store, exampleSql(name, Object.fromEntries(asked))),
+    ),
+  )
+  const rows = answer.rows.map(row => Object.fromEntries(columns.map((column, at) => [column, row[at]])))
+  if (flags.json) io.out(JSON.stringify({ revision, rows, more }))
+  else for (const row of rows) io.out(JSON.stringify(row))
+  if (more) io.err(`There are more than these ${rows.length}: ask for fewer.`)
+  return statusOfFound(rows, 'Nothing matches.', invocation)
+}

@@ -1,0 +1,88 @@
+import { randomInt } from 'node:crypto'
+import type { Connection } from '../../cluster/etcd/model'
+import { keyspace, type User } from '../../data/keyspace'
+import { editUser } from '../../services/users/edit-user'
+import { hashPassword } from '../../services/users/passwords'
+import { withCluster } from './cluster-access'
+import { type Command, CommandFailure, type Invocation } from './command'
+import { commandActor, commandAuditLog } from './trail'
+
+/** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
+export const newPasswordCommand: Command = {
+  usage: '[USERNAME]',
+  help: `Gives an admin a new password and prints it, for a house whose admins have forgotten theirs. USERNAME can be left out
+where there is only one admin; where there are more, their names are printed. Works while the application runs, and while
+it does not. The admin is signed out at every till, and the audit trail says at which computer this was run.
+
+With --json the last line is {"username","name","password"}.`,
+  options: {},
+
+  async run(invocation) {
+    const { flags, io } = invocation
+    const asked = usernameOf(invocation)
+    const password = drawPassword()
+    const { username, name } = await withCluster(invocation, async connection => {
+      const admin = chosen(await adminsOf(connection), asked)
+      return setPassword(connection, admin.username, password)
+    })
+    if (flags.json) io.out(JSON.stringify({ username, name, password }))
+    else {
+      io.out(`${name} can now sign in as "${username}" with this password: ${password}`)
+      io.out('Change it after signing in, in the menu with your name.')
+    }
+    return 0
+  },
+}
+
+function usernameOf({ positionals }: Invocation): string | undefined {
+  const [username, ...more] = positionals
+  if (more.length > 0) throw new CommandFailure('new-password takes one username at most.', 2)
+  return username
+}
+
+/** Returns the admins who can sign in. */
+async function adminsOf(connection: Connection): Promise<User[]> {
+  const admins: User[] = []
+  for await (const { kvs } of connection.pages(keyspace.user.prefix()))
+    for (const { value } of kvs) {
+      const user = keyspace.user.decode(value)
+      if (user.ok && user.value.role === 'admin' && user.value.state === 'active') admins.push(user.value)
+    }
+  return admins
+}
+
+function chosen(admins: readonly User[], asked: string | undefined): User {
+  const [only, ...others] = admins
+  if (!only) throw new CommandFailure('This house has no admin yet. Start the application to set it up.')
+  const admin = asked === undefined ? others.length === 0 && only : admins.find(one => one.username === asked)
+  if (admin) return admin
+  const names = admins.map(({ username, name }) => `  ${username}  (${name})`).join('\n')
+  const problem = asked === undefined ? 'There is more than one admin' : `"${asked}" is not an admin`
+  throw new CommandFailure(`${problem}. Add one of these usernames to the command:\n${names}`, 2)
+}
+
+async function setPassword(connection: Connection, username: string, password: string): Promise<User> {
+  const auditLog = commandAuditLog(connection)
+  const passwordHash = await hashPassword(password)
+  return editUser(
+    { connection, auditLog },
+    {
+      username,
+      by: commandActor(),
+      change: user => ({
+        value: { ...user, passwordHash },
+        action: 'password-given',
+        detail: {},
+      }),
+    },
+  )
+}
+
+/** Leaves out characters that look alike, because people read the password on one screen and type it at another. */
+const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
+
+/** Four groups of four characters: strong enough, and easy to read out. */
+function drawPassword(): string {
+  const group = () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')
+  return [group(), group(), group(), group()].join('-')
+}

@@ -1,0 +1,117 @@
+import { faker } from '@faker-js/faker/locale/en'
+import type { Entry } from '../../../cluster/etcd/bulk'
+import { type Random, seededRandom } from '../../../services/demo/venue/random'
+import { openBooks, saleEntries } from '../../../services/orders/past-sales'
+import { drawEvent, type EventOnSale, eventEntries } from './events'
+import { followerEntries } from './followers'
+import { createPeople } from './people'
+import { chooseEvent, drawPurchase } from './purchases'
+import type { Settings } from './settings'
+import { createVenues, type PopulatedVenue, venueEntries } from './venues'
+
+/** How many events are on sale at the same time. Only these are kept in memory. */
+const eventsAtOnce = 100
+
+/** A population as a stream of keys. */
+export interface Population {
+  readonly venues: readonly PopulatedVenue[]
+  /** How many users, events and purchases there are to generate; `drawn` counts those generated so far. */
+  readonly total: number
+  readonly drawn: number
+  /** Purchases that found everything sold out. */
+  readonly turnedAway: number
+  /** Yields each key once. The same settings and hash give the same entries in the same order. Call it only once. */
+  entries(): Generator<Entry>
+}
+
+/**
+ * Streams the tills first, because they identify the population, and then the users. The events follow in groups: a
+ * group's events, their purchases during the group's share of the time from `from` to `to`, and their followers. Orders
+ * are therefore numbered chronologically. The tills' ledgers come last.
+ */
+export function createPopulation(settings: Settings, passwordHash: string): Population {
+  const { seed, users, events, purchases } = settings
+  // The whole process shares one faker, so always draw from it directly after seeding it.
+  faker.seed(seed)
+  const venues = createVenues(settings, faker)
+  const people = createPeople(settings, faker, passwordHash)
+  const tills = people.tills.map(till => ({ till, books: openBooks(till.terminalId) }))
+  const groups = Math.ceil(events / eventsAtOnce)
+  const count = { drawn: 0, turnedAway: 0 }
+
+  const drawGroup = (share: Share, random: Random): EventOnSale[] => {
+    faker.seed(random.below(2 ** 31))
+    const [first, last] = share.range(events)
+    const sales = share.span(Date.parse(settings.from), Date.parse(settings.to))
+    return Array.from({ length: last - first }, () => {
+      count.drawn++
+      return drawEvent({ settings, faker, random }, venues, sales)
+    })
+  }
+
+  function* purchaseEntries(open: readonly EventOnSale[], share: Share, random: Random): Generator<Entry> {
+    const { fromMs, untilMs } = share.span(Date.parse(settings.from), Date.parse(settings.to))
+    const [first, last] = share.range(purchases)
+    for (let index = first; index < last; index++) {
+      count.drawn++
+      const event = chooseEvent(open, random)
+      if (!event) {
+        count.turnedAway++
+        continue
+      }
+      const { till, books } = random.pick(tills)
+      const buyer = users > 0 ? people.username(random.below(users)) : undefined
+      const passed = (index - first + random.next()) / (last - first)
+      const atMs = Math.floor(fromMs + passed * (untilMs - fromMs))
+      yield* saleEntries(books, drawPurchase(event, { till, buyer, atMs }, random))
+    }
+  }
+
+  return {
+    venues,
+    total: users + events + purchases,
+    get drawn() {
+      return count.drawn
+    },
+    get turnedAway() {
+      return count.turnedAway
+    },
+    *entries() {
+      yield* people.staff()
+      yield* venueEntries(venues)
+      for (const entry of people.users()) {
+        count.drawn++
+        yield entry
+      }
+      for (let group = 0; group < groups; group++) {
+        const share = shareOf(group, groups)
+        const random = seededRandom(seed, 'group', group)
+        const open = drawGroup(share, random)
+        for (const event of open) yield* eventEntries(event)
+        yield* purchaseEntries(open, share, random)
+        yield* followerEntries(open, share.range(users), { settings, people, random })
+      }
+      for (const { books } of tills) yield books.sequences()
+    },
+  }
+}
+
+/** One of several equal parts of a count or of a span of time. */
+interface Share {
+  /** This part of the numbers 0 to `total` − 1, as [start, end) with the end excluded. */
+  range(total: number): [number, number]
+  /** The part of the time from `from` to `until` (epoch milliseconds). */
+  span(from: number, until: number): { fromMs: number; untilMs: number }
+}
+
+/** Part `index` of `count`; all parts together are the whole, without gap or overlap. */
+function shareOf(index: number, count: number): Share {
+  const edge = (total: number, part: number) => Math.floor((total * part) / count)
+  return {
+    range: total => [edge(total, index), edge(total, index + 1)],
+    span: (from, until) => ({
+      fromMs: from + edge(until - from, index),
+      untilMs: from + edge(until - from, index + 1),
+    }),
+  }
+}

@@ -1,0 +1,81 @@
+import { keyspaceQuery } from '#shared/cluster/keyspace-contract'
+import { exampleNames } from '#shared/imports/examples'
+import { queryKeyspace } from '../../services/cluster/query-keyspace'
+import { withCluster } from './cluster-access'
+import { type Command, CommandFailure } from './command'
+import { examplesHelp, runExample } from './examples'
+import { foundHelp, foundOptions, statusOfFound } from './found'
+
+/** `cli query JSON`: prints keys and values, now or at a revision. Password hashes are never shown. */
+export const queryCommand: Command = {
+  usage: 'JSON|EXAMPLE [FIELD=VALUE…] [--fail-if-empty]',
+  help: `Prints the keys that match JSON, one JSON value per line; with --json, one value with all of them.
+
+  {"get":"event:salt-road-1"}             one key
+  {"prefix":"order:","limit":20}          every key with this prefix, at most 1000 by default
+  {"range":["claim:a","claim:b"]}         from the first key up to the second, not including it
+
+Each may name an earlier "revision". Keys are written without the namespace.
+
+${examplesHelp}
+
+${foundHelp}
+
+With --json the last line is {"revision","rows":[{"key","value","createRevision","modRevision"}],"more"}.`,
+  options: foundOptions,
+
+  async run(invocation) {
+    const { flags, io, positionals } = invocation
+    const example = exampleNames.find(name => name === positionals[0])
+    if (example) return runExample(example, invocation)
+    const question = parseQuestion(positionals)
+    const answer = await withCluster(invocation, connection => queryKeyspace(connection, question))
+    if (flags.json) io.out(JSON.stringify(answer))
+    else for (const row of answer.rows) io.out(JSON.stringify(row))
+    if (answer.more) io.err(howToReadOn(question, answer))
+    return statusOfFound(answer.rows, 'No key matches.', invocation)
+  },
+}
+
+function howToReadOn(
+  question: ReturnType<typeof parseQuestion>,
+  { rows, revision }: Awaited<ReturnType<typeof queryKeyspace>>,
+): string {
+  const pastAll = (prefix: string) =>
+    prefix.replace(/.$/s, last => String.fromCharCode(last.charCodeAt(0) + 1))
+  const to = 'range' in question ? question.range[1] : 'prefix' in question && pastAll(question.prefix)
+  const next = { range: [`${rows.at(-1)?.key} `, to], limit: rows.length, revision }
+  return `There are more than these ${rows.length}. This query reads on: ${JSON.stringify(next)}`
+}
+
+function parseQuestion(positionals: readonly string[]) {
+  const [text, ...more] = positionals
+  if (text === undefined || more.length > 0)
+    throw new CommandFailure(`query takes one JSON value, such as '{"prefix":"event:"}'.`, 2)
+  let json: unknown
+  try {
+    json = JSON.parse(text)
+  } catch (error) {
+    throw new CommandFailure(
+      `${text} is not JSON. Write a query such as '{"prefix":"event:"}', or one of ${exampleNames.join(', ')}.`,
+      2,
+      {
+        cause: error,
+      },
+    )
+  }
+  const parsed = keyspaceQuery.safeParse(json)
+  if (parsed.success && 'range' in parsed.data) checkOrder(parsed.data.range)
+  if (parsed.success) return parsed.data
+  throw new CommandFailure(
+    `${text} is not a query. Use {"get":KEY}, {"prefix":KEY,"limit":N} or {"range":[FROM,TO],"limit":N}, ` +
+      'N at most 10000, each with an optional "revision".',
+    2,
+  )
+}
+
+function checkOrder([from, to]: readonly [string, string]) {
+  // For etcd, a range that ends with a zero byte has no end.
+  if (to > '\0' && Buffer.compare(Buffer.from(from), Buffer.from(to)) > 0)
+    throw new CommandFailure(`The range is reversed: "${from}" comes after "${to}".`, 2)
+}

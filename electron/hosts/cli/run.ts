@@ -1,0 +1,210 @@
+import { version } from '../../../package.json'
+import { DataFolderFailure } from '../../cluster/data-folder/failure'
+import { defaultDataDir } from '../../cluster/data-folder/locations'
+import { accessHelp, accessOptions, givenAccess } from '../../cluster/etcd/access/given'
+import { AccessFailure } from '../../cluster/etcd/access/model'
+import { BackupFailure } from '../../cluster/etcd/backup/failure'
+import { LocalClusterFailure } from '../../cluster/etcd/local/failure'
+import { ClusterFailure } from '../../cluster/etcd/model'
+import { cliCommand } from '../../platform/installation'
+import { FlagFailure, type Options, readOptions, type Values } from '../launch/options'
+import {
+  type Command,
+  CommandFailure,
+  type CommonFlags,
+  type Io,
+  type StandaloneCommand,
+  storeIsFull,
+} from './command'
+
+/** A command is loaded only when it is called, so the others do not slow its start. */
+export type Commands = Record<string, { summary: string; load(): Promise<Command | StandaloneCommand> }>
+
+export const installedCommands: Commands = {
+  populate: {
+    summary: 'fills the cluster with realistic data',
+    load: async () => (await import('./populate')).populateCommand,
+  },
+  query: {
+    summary: 'reads keys, now or at an earlier revision',
+    load: async () => (await import('./query')).queryCommand,
+  },
+  audit: {
+    summary: 'checks that all sales, places and numbers agree',
+    load: async () => (await import('./audit')).auditCommand,
+  },
+  backup: {
+    summary: 'saves the whole cluster to a file, and verifies it',
+    load: async () => (await import('./backup')).backupCommand,
+  },
+  restore: {
+    summary: 'rebuilds the embedded cluster from such a file',
+    load: async () => (await import('./restore')).restoreCommand,
+  },
+  invite: {
+    summary: 'prints a code with which another computer joins',
+    load: async () => (await import('./computers/invite')).inviteCommand,
+  },
+  computers: {
+    summary: 'lists the computers, and chooses one vote or three',
+    load: async () => (await import('./computers/computers')).computersCommand,
+  },
+  'take-over': {
+    summary: 'makes this computer the main one, when the others are gone',
+    load: async () => (await import('./computers/take-over')).takeOverCommand,
+  },
+  'new-password': {
+    summary: 'lets an admin in who has forgotten their password',
+    load: async () => (await import('./new-password')).newPasswordCommand,
+  },
+  'api-key': {
+    summary: 'makes a key with which a program calls the API',
+    load: async () => (await import('./api-key')).apiKeyCommand,
+  },
+  'check-figures': {
+    summary: 'works the reports out again from the orders, and compares',
+    load: async () => (await import('./check-figures')).checkFiguresCommand,
+  },
+  report: {
+    summary: 'prints what was sold, by event, day, seller…',
+    load: async () => (await import('./report')).reportCommand,
+  },
+  bookings: {
+    summary: 'prints the booking lines for the accountant, as CSV',
+    load: async () => (await import('./bookings')).bookingsCommand,
+  },
+  import: {
+    summary: 'reads a hall’s plan, or TickETCD’s data, from a file',
+    load: async () => (await import('./transfer')).importCommand,
+  },
+  export: {
+    summary: 'writes a hall’s plan, or the house in TickETCD’s shape, to a file',
+    load: async () => (await import('./transfer')).exportCommand,
+  },
+  'self-test': {
+    summary: 'checks that the application works on this computer',
+    load: async () => (await import('./self-test')).selfTestCommand,
+  },
+}
+
+const commonOptions = {
+  ...accessOptions,
+  'data-dir': { type: 'string' },
+  json: { type: 'boolean' },
+} satisfies Options
+
+const commonHelp = `On every command except self-test:
+  --data-dir DIR     the data folder (default: the application's). Without --endpoints its cluster is used, and
+                     started temporarily if it is not running
+  --json             the last line of the output is one JSON value
+  --help             shows this help
+  --version          prints the version
+${accessHelp}
+
+Exit status: 0 done; 1 it could not be done, or a check failed; 2 asked wrongly.`
+
+/** Runs `args` as typed after `npm run cli --`. @returns the exit status. */
+export async function runCli(
+  args: readonly string[],
+  io: Io,
+  signal: AbortSignal,
+  commands = installedCommands,
+): Promise<number> {
+  try {
+    return await dispatch(args, io, signal, commands)
+  } catch (error) {
+    const failure = asFailure(error) ?? (await asRefused(error))
+    if (!failure) throw error
+    io.err(failure.message)
+    return failure.exitStatus
+  }
+}
+
+async function dispatch(
+  args: readonly string[],
+  io: Io,
+  signal: AbortSignal,
+  commands: Commands,
+): Promise<number> {
+  if (args.includes('--version')) {
+    io.out(version)
+    return 0
+  }
+  const isHelp = helpWords.includes(args[0] ?? '')
+  const [name, ...rest] = isHelp ? args.slice(1) : args
+  if (name === undefined || (isHelp && name.startsWith('-'))) {
+    io.out(overview(commands))
+    return isHelp ? 0 : 2
+  }
+  const command = await commandNamed(name, commands)
+  if (isHelp || rest.includes('--help') || rest.includes('-h')) {
+    const help = 'isStandalone' in command ? command.help : `${command.help}\n\n${commonHelp}`
+    io.out(`${`${cliCommand()} ${name} ${command.usage}`.trim()}\n\n${help}`)
+    return 0
+  }
+  if ('isStandalone' in command) return command.run({ ...parse(rest, command.options, name), io, signal })
+  const { values, positionals } = parse(rest, { ...commonOptions, ...command.options }, name)
+  return command.run({ flags: commonFlags(values), values, positionals, io, signal })
+}
+
+const helpWords = ['help', '--help', '-h']
+
+function commandNamed(name: string, commands: Commands): Promise<Command | StandaloneCommand> {
+  const entry = Object.hasOwn(commands, name) ? commands[name] : undefined
+  if (entry) return entry.load()
+  const problem = name.startsWith('-')
+    ? `A command comes first, not "${name}"`
+    : `There is no command "${name}"`
+  throw new CommandFailure(`${problem}. The commands are ${Object.keys(commands).join(', ')}.`, 2)
+}
+
+function overview(commands: Commands): string {
+  const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(14)}${summary}`)
+  return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\nFor one command: ${cliCommand()} help COMMAND\n\n${commonHelp}`
+}
+
+function parse(args: string[], options: Options, name: string) {
+  try {
+    return readOptions(args, options)
+  } catch (error) {
+    if (!(error instanceof FlagFailure)) throw error
+    throw new CommandFailure(`${error.message} See: ${cliCommand()} ${name} --help`, 2, { cause: error })
+  }
+}
+
+function commonFlags(values: Values): CommonFlags {
+  const dataDir = values['data-dir']
+  return {
+    ...givenAccess(values),
+    dataDir: typeof dataDir === 'string' ? dataDir : defaultDataDir(),
+    json: values.json === true,
+  }
+}
+
+/** Converts an expected error to a one-sentence failure. Any other error is a bug and keeps its stack. */
+function asFailure(error: unknown): CommandFailure | undefined {
+  if (error instanceof CommandFailure) return error
+  if (error instanceof AccessFailure) return new CommandFailure(error.message, 2)
+  const told = [LocalClusterFailure, DataFolderFailure, BackupFailure]
+  if (error instanceof Error && told.some(kind => error instanceof kind))
+    return new CommandFailure(error.message)
+  if (!(error instanceof ClusterFailure)) return undefined
+  if (error.reason === 'no-space') return new CommandFailure(storeIsFull)
+  if (error.reason === 'compacted')
+    return new CommandFailure(
+      'The cluster no longer keeps that revision. If you named none, room was made meanwhile: run the command again.',
+    )
+  if (error.message.includes('future revision'))
+    return new CommandFailure('The cluster has not reached that revision yet.')
+  return new CommandFailure(
+    error.kind === 'refused'
+      ? `The cluster refused: ${error.message}.`
+      : `The cluster did not answer: ${error.message}.`,
+  )
+}
+
+async function asRefused(error: unknown): Promise<CommandFailure | undefined> {
+  const { isRefusal } = await import('#shared/contract/refusals')
+  const { refusalInEnglish } = await import('#shared/languages/en/refusals/in-english')
+  return isRefusal(error) ? new CommandFailure(refusalInEnglish(error)) : undefined
+}

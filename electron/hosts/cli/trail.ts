@@ -1,0 +1,14 @@
+import { hostname } from 'node:os'
+import { version } from '../../../package.json'
+import type { Connection } from '../../cluster/etcd/model'
+import { systemClock } from '../../platform/clock'
+import { type Actor, type AuditLog, createAuditLog } from '../../terminal/audit-log'
+
+/** Commands have their own audit trail: the till may be running, and must be the only writer of the till's trail. */
+export const trailId = 'CLI'
+
+export const commandAuditLog = (connection: Connection): AuditLog =>
+  createAuditLog({ connection, terminalId: trailId, clock: systemClock, version })
+
+/** Nobody signs in to a command, so the audit trail names the computer. */
+export const commandActor = (): Actor => ({ username: hostname() })

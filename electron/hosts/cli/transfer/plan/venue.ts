@@ -1,0 +1,59 @@
+import { folded } from '#shared/base/folded'
+import { languageFor } from '#shared/base/venue-languages'
+import type { PlanVersionId } from '#shared/events/event'
+import type { HallRow } from '#shared/halls/contract'
+import { unpackPlan } from '#shared/halls/packed'
+import type { HallPlan } from '#shared/halls/plan'
+import { catalogues } from '#shared/languages/all'
+import type { Catalogue } from '#shared/languages/index'
+import { settingOf, venueOf } from '../../../../data/replica'
+import { createHalls, type Halls } from '../../../../services/halls/service'
+import type { Access } from '../../cluster-access'
+import { CommandFailure } from '../../command'
+import { withReplica } from '../with-replica'
+
+export interface PlanTarget {
+  halls: Halls
+  /** The words of the house's books. */
+  words: Catalogue
+  /** Until then a plan can only be a draft. */
+  isSetUp: boolean
+  planOf(id: PlanVersionId): Promise<HallPlan>
+}
+
+/** Runs `work` with the halls' service, as a till does. @throws CommandFailure in place of a refusal */
+export function withVenue<T>(invocation: Access, work: (venue: PlanTarget) => Promise<T>): Promise<T> {
+  return withReplica(invocation, parts => {
+    const { state } = parts.replica
+    const halls = createHalls(parts)
+    return work({
+      halls,
+      words: catalogues[languageFor('books', settingOf(state, 'venue')?.languages)],
+      isSetUp: venueOf(state) !== undefined,
+      planOf: async id => unpackPlan((await halls.read(id)).pieces),
+    })
+  })
+}
+
+export type Layout = HallRow['layouts'][number]
+
+/** Finds a hall or a layout by its id or its name. @throws CommandFailure if several have that name */
+export function named<T extends { name: string }>(
+  things: readonly T[],
+  idOf: (thing: T) => string,
+  asked: string,
+) {
+  const byId = things.find(thing => idOf(thing) === asked)
+  const byName = things.filter(
+    ({ name }) => name === asked || (folded(asked) && folded(name) === folded(asked)),
+  )
+  if (!byId && byName.length > 1)
+    throw new CommandFailure(
+      `Several are called "${asked}". Use one of these ids: ${byName.map(idOf).join(', ')}.`,
+      2,
+    )
+  return byId ?? byName[0]
+}
+
+export const namesOf = (things: readonly { name: string }[]): string =>
+  things.map(({ name }) => `"${name}"`).join(', ')

@@ -1,0 +1,144 @@
+import { stat } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { counted } from '#shared/languages/en/format'
+import type { Connection } from '../../../../cluster/etcd/model'
+import type { StoredImport } from '../../../../data/keyspace/imports'
+import type { Log } from '../../../../platform/logging/log'
+import { readFile } from '../../../../platform/os/file-system'
+import { ImportFailure } from '../../../../services/imports/failure'
+import { type Line, linesOf, noAggregates } from '../../../../services/imports/file/lines'
+import { readShop } from '../../../../services/imports/file/read-shop'
+import { kindOfKey } from '../../../../services/imports/file/shapes'
+import {
+  type Checked,
+  findImport,
+  fingerprintOf,
+  importInto,
+  mustAsk,
+} from '../../../../services/imports/venue/import'
+import { fullHashesAtMost } from '../../../../services/imports/venue/people'
+import { openRun } from '../../../../services/imports/venue/run'
+import { takeBack } from '../../../../services/imports/venue/take-back'
+import { readVenueState } from '../../../../services/imports/venue/terms'
+import { withCluster } from '../../cluster-access'
+import { CommandFailure, type Invocation } from '../../command'
+import { whyNot } from '../../file-argument'
+import { commandActor, commandAuditLog } from '../../trail'
+import type { Imported, Kind } from '../kind'
+import { datesAsRead } from './as-read'
+import { type ShopFlags, shopFlags, shopOptions } from './flags'
+import { plainReport, reportOf } from './report'
+
+const bytesAtMost = 200_000_000
+const builtOnShown = 10
+
+export const importShop: Kind['import'] = {
+  help: `--as ticketcd reads TickETCD's users, events, tickets, purchases, favourites and notifications, from its generated
+JSON or from what etcdctl prints. If a line does not add up, it is named, nothing is written, and the exit status is 1.
+If the command is stopped, run it again to continue. What the house has already is not written twice.
+
+  --allow-rejected   brings the rest in although some lines do not add up
+  --currency CODE    of the prices (default: the house's)
+  --time-zone ZONE   of the dates (default: the house's)
+  --dates ORDER      day-first or month-first, for dates such as 7/4/2024
+  --full-hashes      gives more than ${fullHashesAtMost} passwords their full hash now, instead of at each first sign-in
+  --take-back        removes the import of FILE, unless something was built on it. FILE may be its id, such as TCD1
+
+With --json the last line is {"kind":"ticketcd","read","written","rejected","users","events","ticketTypes","purchases","questions":[…],"ok"}.`,
+  options: shopOptions,
+
+  async run(path, invocation) {
+    const flags = shopFlags(invocation)
+    try {
+      if (flags.takesBack) return await takeBackFile(path, invocation)
+      const lines = await linesIn(path)
+      if (flags.isTrial) return trialOf(lines, flags)
+      return await withCluster({ ...invocation, makesFolder: true }, (connection, log) =>
+        imported({ connection, log, signal: invocation.signal }, lines, flags),
+      )
+    } catch (error) {
+      if (error instanceof ImportFailure || (error instanceof CommandFailure && error.exitStatus === 1))
+        return plainReport([error.message], false)
+      throw error
+    }
+  },
+}
+
+async function linesIn(path: string): Promise<Line[]> {
+  const unreadable = (cause: unknown) => {
+    throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
+  }
+  if ((await stat(path).catch(unreadable)).size > bytesAtMost)
+    throw new CommandFailure(`${path} is larger than ${bytesAtMost / 1e6} MB. Leave its "search:" keys out.`)
+  const lines = linesOf(await readFile(path).catch(unreadable))
+  if (!lines.some(({ key }) => kindOfKey(key))) throw noAggregates()
+  return lines
+}
+
+const importerAt = (connection: Connection) => ({
+  connection,
+  auditLog: commandAuditLog(connection),
+  by: commandActor(),
+})
+
+function unwritten(checked: Checked, flags: ShopFlags, asRead: string[] = []): Imported {
+  const ok = !mustAsk(checked, flags)
+  const advice =
+    ok || checked.questions.every(({ id }) => id === 'date-order')
+      ? []
+      : ['Mend these lines, or add --allow-rejected to bring the rest in.']
+  return reportOf(checked, {
+    sentences: [...asRead, ...advice, 'Nothing was written.'],
+    isWritten: false,
+    ok,
+  })
+}
+
+function trialOf(lines: readonly Line[], flags: ShopFlags): Imported {
+  const locale = { currency: 'EUR', timeZone: 'UTC', ...flags.locale }
+  const shop = readShop(lines, locale)
+  return unwritten(
+    { read: lines.length, shop, questions: shop.questions },
+    flags,
+    datesAsRead(shop, locale.timeZone),
+  )
+}
+
+async function imported(
+  { connection, log, signal }: { connection: Connection; log: Log; signal: AbortSignal },
+  lines: readonly Line[],
+  flags: ShopFlags,
+): Promise<Imported> {
+  const into = { ...importerAt(connection), venue: await readVenueState(connection, log), signal }
+  const { checked, isWritten, hashesFully, record } = await importInto(into, lines, flags)
+  if (mustAsk(checked, flags)) return unwritten(checked, flags)
+  const sentences = isWritten ? notesOn(checked, record, hashesFully) : ['The house has all of it already.']
+  return reportOf(checked, { sentences, isWritten, ok: true })
+}
+
+function notesOn({ shop }: Checked, { importId, terms }: StoredImport, hashesFully: boolean): string[] {
+  const admins = shop.users.filter(({ role }) => /^\s*admin/i.test(role)).map(({ oldName }) => oldName)
+  return [
+    admins.length > 0 &&
+      `${counted(admins.length, 'admin')} came in without power: ${admins.join(', ')}. Give those who need one an account under Admin → Users.`,
+    !hashesFully && 'The passwords have a quick hash until each first sign-in.',
+    `Done, as import ${importId}, in ${terms.currency} and ${terms.timeZone}. Delete the file if it holds passwords.`,
+  ].filter(note => note !== false)
+}
+
+async function takeBackFile(path: string, invocation: Invocation): Promise<Imported> {
+  const id = /^TCD\d+$/.exec(basename(path))?.[0]
+  const fingerprint = id ? undefined : fingerprintOf(await linesIn(path))
+  return withCluster(invocation, async connection => {
+    const { kv } = await findImport(connection, one => one.importId === id || one.fingerprint === fingerprint)
+    if (!kv)
+      throw new CommandFailure(`The house has no import ${id ?? 'of this file'}, or it was taken back.`)
+    const run = openRun(importerAt(connection), { kv }, invocation.signal)
+    const { importId } = run.record
+    const builtOn = await takeBack(run)
+    if (builtOn.length === 0) return plainReport([`Import ${importId} is taken back.`], true)
+    const more = builtOn.length > builtOnShown ? [`And ${builtOn.length - builtOnShown} more.`] : []
+    const refusal = `Import ${importId} cannot be taken back, because something was built on it:`
+    return plainReport([refusal, ...builtOn.slice(0, builtOnShown), ...more], false)
+  })
+}

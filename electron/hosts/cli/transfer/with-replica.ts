@@ -1,0 +1,46 @@
+import { isRefusal, type Refusal } from '#shared/contract/refusals'
+import { catalogues } from '#shared/languages/all'
+import { allInEnglish } from '#shared/languages/coded'
+import type { Sentence } from '#shared/languages/sentence'
+import { createReplica, venueOf } from '../../../data/replica'
+import { systemClock } from '../../../platform/clock'
+import { withinFormatVersion } from '../../../terminal/format-version'
+import type { Uses } from '../../../terminal/uses'
+import { type Access, withCluster } from '../cluster-access'
+import { CommandFailure } from '../command'
+import { commandAuditLog, trailId } from '../trail'
+
+type Parts = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
+
+export const notSetUp = 'The house is not set up yet. Start the application, and give the house its name.'
+
+/** Runs `work` with what a till's services start from. @throws CommandFailure in place of a refusal */
+export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T>): Promise<T> {
+  return withCluster(access, async (connection, log) => {
+    // A replica would wait for ever for a cluster that does not answer.
+    await connection.get('venue:')
+    const replica = createReplica({ connection, log, now: systemClock.now })
+    try {
+      await replica.ready
+      const guarded = withinFormatVersion(connection, replica)
+      return await work({
+        connection: guarded,
+        replica,
+        auditLog: commandAuditLog(guarded),
+        clock: systemClock,
+        terminalId: trailId,
+      })
+    } catch (error) {
+      if (!isRefusal(error)) throw error
+      const lacksVenue = error.code === 'NOT_FOUND' && !venueOf(replica.state)
+      throw new CommandFailure(lacksVenue ? notSetUp : sentenceOf(error), 1, { cause: error })
+    } finally {
+      replica.close()
+    }
+  })
+}
+
+function sentenceOf({ code, data }: Refusal): string {
+  const { what, next } = (catalogues.en.refusalText[code] as (data: unknown) => Sentence)(allInEnglish(data))
+  return `${what} ${next}`
+}

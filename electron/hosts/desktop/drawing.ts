@@ -1,0 +1,68 @@
+import type { BrowserWindow } from 'electron'
+import type { Log } from '../../platform/logging/log'
+
+/** Even a slow computer has drawn the page by then. */
+const drawnWithinMs = 60_000
+/** A page that breaks down more often than this is given up. */
+const breakdowns = { atMost: 3, withinMs: 60_000 }
+const pauseMs = 250
+
+/**
+ * Loads the page, shows the window when the page is drawn, and loads the page again when its process dies. The window keeps
+ * its session storage, from which the page takes up its sign-in and its sale.
+ *
+ * @param giveUp is told, in a sentence, why the page cannot be drawn
+ */
+export function keepDrawn(
+  window: BrowserWindow,
+  url: string,
+  show: () => void,
+  giveUp: (why: string) => void,
+  log: Log,
+): void {
+  const page = window.webContents
+  const deadline = () => setTimeout(giveUp, drawnWithinMs, 'The page was not drawn within a minute.')
+  let late = deadline()
+  let nextTry: NodeJS.Timeout | undefined
+  let isShown = false
+  let recent: number[] = []
+
+  // The events below tell what went wrong.
+  const load = () => (page.getURL() ? page.reload() : void page.loadURL(url).catch(() => {}))
+
+  /** One breakdown may cause several events, and counts once. */
+  function brokeDown(reason: string): void {
+    if (nextTry || window.isDestroyed()) return
+    log.error({ 'event.action': 'page-broke-down', 'event.reason': reason }, 'a page broke down')
+    const now = performance.now()
+    recent = [...recent.filter(at => now - at < breakdowns.withinMs), now]
+    clearTimeout(late)
+    late = deadline()
+    nextTry = setTimeout(() => {
+      nextTry = undefined
+      if (recent.length > breakdowns.atMost) giveUp(`The page keeps breaking down (${reason}).`)
+      else load()
+    }, pauseMs)
+  }
+
+  page.on('render-process-gone', (_event, { reason }) => brokeDown(reason))
+  page.on('did-fail-load', (_event, code, reason, _url, isMainFrame) => {
+    if (isMainFrame && reason !== 'ERR_ABORTED') brokeDown(reason || `error ${code}`)
+  })
+  // A process that dies before it has taken the page over may cause neither of those events.
+  page.on('did-stop-loading', () => {
+    if (page.isDestroyed()) return
+    if (page.isCrashed() || !page.getURL()) brokeDown('not started')
+    else if (isShown && !nextTry) clearTimeout(late)
+  })
+  window.once('ready-to-show', () => {
+    isShown = true
+    clearTimeout(late)
+    show()
+  })
+  window.once('closed', () => {
+    clearTimeout(late)
+    clearTimeout(nextTry)
+  })
+  load()
+}

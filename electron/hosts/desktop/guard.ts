@@ -1,0 +1,65 @@
+import { app, type Session, type WebContents } from 'electron'
+import type { Log } from '../../platform/logging/log'
+import { tell } from './dialogs'
+import { desktopText } from './users-choice'
+
+/**
+ * A page may copy text that the user chose, notify an admin about the cluster while the window is hidden, and keep
+ * the kiosk's screen on. Every other permission is denied.
+ */
+const GRANTED = new Set(['clipboard-sanitized-write', 'notifications', 'screen-wake-lock'])
+
+/**
+ * Confines every page: no other address, no window of its making, no embedded page, no permission beyond `GRANTED`.
+ *
+ * @param isAllowed whether a page may load this address
+ * @param openLink opens a window for one of our own links, as a click with the middle button asks
+ */
+export function guardPages(
+  session: Session,
+  isAllowed: (url: string) => boolean,
+  openLink: (url: string) => unknown,
+  log: Log,
+): void {
+  session.setPermissionRequestHandler((contents, permission, grant) => {
+    grant(GRANTED.has(permission) && isAllowed(contents.getURL()))
+  })
+  session.setPermissionCheckHandler((_contents, permission, origin) => {
+    return GRANTED.has(permission) && isAllowed(`${origin.replace(/\/$/, '')}/`)
+  })
+  session.setDevicePermissionHandler(() => false)
+  app.on('web-contents-created', (_event, contents) => guardPage(contents, isAllowed, openLink, log))
+}
+
+function guardPage(
+  contents: WebContents,
+  isAllowed: (url: string) => boolean,
+  openLink: (url: string) => unknown,
+  log: Log,
+): void {
+  const denied = (what: string, url: string) => {
+    log.warn(
+      { 'event.action': 'page-denied', 'event.reason': what, 'url.full': url },
+      'refused what a page tried to open',
+    )
+    const message = desktopText().noOtherAddresses
+    void tell(contents, { message, detail: url.slice(0, 300) })
+  }
+  const stay = (details: { url: string; preventDefault(): void }) => {
+    if (isAllowed(details.url)) return
+    details.preventDefault()
+    denied('navigation', details.url)
+  }
+  contents.on('will-redirect', stay)
+  contents.on('will-frame-navigate', stay)
+  contents.on('will-attach-webview', event => {
+    event.preventDefault()
+    denied('webview', contents.getURL())
+  })
+  contents.setWindowOpenHandler(({ url }) => {
+    if (isAllowed(url)) openLink(url)
+    // A page that gets no tab for a document hands it over as a download.
+    else if (!url.startsWith('blob:')) denied('window', url)
+    return { action: 'deny' }
+  })
+}

@@ -1,0 +1,33 @@
+import { spawn } from 'node:child_process'
+import { app, dialog } from 'electron'
+import { inSystemLanguage } from '#shared/languages/all'
+import { coded } from '#shared/languages/coded'
+import { noWindowStatus } from '../../platform/installation'
+import type { Log } from '../../platform/logging/log'
+import { applicationName } from './dialogs'
+import { atEnd, end, isEnding } from './ending'
+
+/**
+ * Ends an application that can draw no window, so that no unseen process keeps the data folder. Whoever started it tries
+ * again without the graphics card, and then opens the browser. Where the system started it directly, it does both itself.
+ *
+ * @param browserHost the browser host's script with its flags
+ */
+export function giveUpWindows(why: string, browserHost: readonly string[], log: Log): void {
+  if (isEnding()) return
+  log.error({ 'event.action': 'no-window', 'event.reason': why }, 'no window can be drawn')
+  process.stderr.write(`${why}\n`)
+  if (!process.connected) atEnd(() => startInstead(browserHost))
+  end(noWindowStatus)
+}
+
+function startInstead(browserHost: readonly string[]): void {
+  if (!app.commandLine.hasSwitch('disable-gpu')) {
+    app.relaunch({ args: [...process.argv.slice(1), '--disable-gpu'] })
+    return
+  }
+  const sentence = coded.start.opensInBrowser()
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1', TICKETCD_FROM_MENU: '1' }
+  spawn(process.execPath, browserHost, { env, stdio: 'ignore', detached: true }).unref()
+  dialog.showErrorBox(applicationName, inSystemLanguage(sentence))
+}

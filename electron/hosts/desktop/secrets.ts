@@ -1,0 +1,59 @@
+import { app, safeStorage } from 'electron'
+import { fileSecrets, type SecretKeeper } from '../../cluster/data-folder'
+import { platform } from '../../platform/os'
+
+interface Keyring {
+  isAvailable(): boolean | Promise<boolean>
+  encrypt(text: string): Buffer | Promise<Buffer>
+  decrypt(sealed: Buffer): string | Promise<string>
+}
+
+/** Electron 42 brought the asynchronous functions, which also read what the older ones wrote. */
+async function keyring(): Promise<Keyring> {
+  await app.whenReady()
+  if (typeof safeStorage.encryptStringAsync === 'function')
+    return {
+      isAvailable: () => safeStorage.isAsyncEncryptionAvailable(),
+      encrypt: text => safeStorage.encryptStringAsync(text),
+      decrypt: async sealed => (await safeStorage.decryptStringAsync(sealed)).result,
+    }
+  return {
+    isAvailable: () => safeStorage.isEncryptionAvailable(),
+    encrypt: text => safeStorage.encryptString(text),
+    decrypt: sealed => safeStorage.decryptString(sealed),
+  }
+}
+
+/**
+ * Encrypts with the system's keyring. Without a keyring, Electron would use a publicly known password, so the secrets
+ * are then stored unencrypted in the file.
+ */
+export const systemSecrets: SecretKeeper = {
+  async keptBy() {
+    const system = await keyring()
+    return (await system.isAvailable()) && !(await isKeyKnown(system)) ? 'system' : 'file'
+  },
+  async seal(text) {
+    if ((await systemSecrets.keptBy()) === 'file') return fileSecrets.seal(text)
+    return (await (await keyring()).encrypt(text)).toString('base64')
+  },
+  open: async sealed => (await keyring()).decrypt(Buffer.from(sealed, 'base64')),
+}
+
+/** On Linux, Chromium falls back to its public password when no keyring answers, and then begins its result with `v10`. */
+async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
+  if (platform.name !== 'linux') return false
+  if (safeStorage.getSelectedStorageBackend() === 'basic_text') return true
+  return (await encrypt('probe')).toString('latin1').startsWith('v10')
+}
+
+/**
+ * Chromium names its entry in the keyring after the application, shortly before it is ready. Up to 0.10.0, a checkout
+ * ran under the name "Electron", and its secrets open only with that entry.
+ */
+export function keepKeyringEntry(): void {
+  if (app.isPackaged) return
+  const name = app.getName()
+  app.setName('Electron')
+  app.once('ready', () => app.setName(name))
+}

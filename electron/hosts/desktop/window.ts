@@ -1,0 +1,65 @@
+import { app, BrowserWindow, nativeTheme } from 'electron'
+import type { Log } from '../../platform/logging/log'
+import { platform } from '../../platform/os'
+import { applicationName } from './dialogs'
+import { keepDrawn } from './drawing'
+import { icon } from './icon'
+import { letPageLeave } from './leaving'
+import { offerEditing } from './menu'
+import { askAboutUnsaved } from './unsaved'
+import { nextPlace, rememberPlace, SMALLEST } from './window-place'
+
+export interface WindowOptions {
+  url: string
+  preload: string
+  dataDir: string
+  /** The window fills the screen and cannot be left, for the audience. */
+  isKiosk: boolean
+  log: Log
+}
+
+/** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
+const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
+
+/** Opens a window of this terminal. The window stays hidden until its page is drawn; if it cannot be, `giveUp` is told why. */
+export function openWindow(
+  { url, preload, dataDir, isKiosk, log }: WindowOptions,
+  giveUp: (why: string) => void,
+): BrowserWindow {
+  const { bounds, maximized } = nextPlace(dataDir)
+  const window = new BrowserWindow({
+    ...bounds,
+    minWidth: SMALLEST.width,
+    minHeight: SMALLEST.height,
+    ...(isKiosk && { kiosk: true }),
+    show: false,
+    title: applicationName,
+    ...(platform.name === 'linux' && { icon }),
+    backgroundColor: nativeTheme.shouldUseDarkColors ? BACKGROUND.dark : BACKGROUND.light,
+    webPreferences: {
+      preload,
+      sandbox: true,
+      contextIsolation: true,
+      nodeIntegration: false,
+      nodeIntegrationInWorker: false,
+      nodeIntegrationInSubFrames: false,
+      webSecurity: true,
+      webviewTag: false,
+      navigateOnDragDrop: false,
+      spellcheck: false,
+      devTools: !app.isPackaged,
+    },
+  })
+  const isDecided = askAboutUnsaved(window)
+  if (!isKiosk) {
+    rememberPlace(window, dataDir, log)
+    offerEditing(window)
+    letPageLeave(window, isDecided)
+  }
+  const show = () => {
+    if (maximized && !isKiosk) window.maximize()
+    window.show()
+  }
+  keepDrawn(window, url, show, giveUp, log)
+  return window
+}

@@ -1,0 +1,164 @@
+import { Refusal } from '#shared/contract/refusals'
+import {
+  type App,
+  createApp,
+  hasJoinedWith,
+  joinAtStart,
+  type SystemPrinters,
+} from '../../application/startup'
+import type { PageFiles } from '../../application/web/serving/page-files'
+import {
+  accessInUse,
+  claimDataFolder,
+  type OwnedFolder,
+  type RunRecord,
+  type SecretKeeper,
+} from '../../cluster/data-folder'
+import type { ClusterAccess } from '../../cluster/etcd/access/model'
+import { openLog } from '../../platform/logging'
+import type { Log } from '../../platform/logging/log'
+import { serveOrders } from '../../platform/processes/control'
+import type { Flags } from './flags'
+
+/** The data folder is ours and the log is open. */
+export interface Launch {
+  outcome: 'owned'
+  log: Log
+  folder: OwnedFolder
+  /** Starts the application, and records its cluster in the data folder as soon as that is known. */
+  start(files?: PageFiles): App
+  /** Makes later starts wait for this run's end. Call it before the pages are gone. */
+  sayEnding(): Promise<void>
+  /** Ends the application, if it was started, and gives the data folder back. */
+  close(): Promise<void>
+}
+
+/** Another process owns the data folder; `record` says how to reach it. */
+export interface Running {
+  outcome: 'running'
+  record: RunRecord
+}
+
+/** How long to wait for a starting process to publish its address, or for an ending one to be gone. */
+const PATIENCE_MS = 30_000
+
+/**
+ * Claims the data folder for this process and opens its log, or finds the process that has it.
+ *
+ * @param secrets the system's keyring, where the host has one
+ * @param printers the system's printers, where the host can print on them
+ * @throws DataFolderFailure, AccessFailure and other errors whose message is a sentence.
+ */
+export async function launch(
+  flags: Flags,
+  host: RunRecord['host'],
+  version: string,
+  secrets?: SecretKeeper,
+  printers?: SystemPrinters,
+): Promise<Launch | Running> {
+  for (;;) {
+    const claim = await claimDataFolder(flags.dataDir, host)
+    if (claim.outcome === 'owned') return launchIn(claim.folder, flags, host, version, secrets, printers)
+    // A second headless start prints the same line for scripts as the first, so it needs the endpoints too.
+    const record = await claim.found(PATIENCE_MS, flags.headless ? 'endpoints' : 'address')
+    if (record === 'silent')
+      throw new Error(
+        `Process ${claim.holder.pid} is using ${flags.dataDir} but does not respond: end it, then start again.`,
+      )
+    if (record === 'ended') continue
+    refuseOtherPages(record, flags)
+    if (flags.join && !(await hasJoinedWith(flags.dataDir, flags.join)))
+      throw new Error(
+        `Process ${record.pid} is using ${flags.dataDir}: end it, then start with --join again.`,
+      )
+    return { outcome: 'running', record }
+  }
+}
+
+/** @throws if the running application's pages would be the staff's in the foyer, or the audience's for the staff */
+export function refuseOtherPages({ pid, isWindow = false }: RunRecord, { dataDir, window }: Flags): void {
+  if (isWindow === window) return
+  throw new Error(
+    `Process ${pid} is using ${dataDir} ${isWindow ? 'with' : 'without'} --window: end it, then start again.`,
+  )
+}
+
+async function launchIn(
+  folder: OwnedFolder,
+  { dataDir, cluster, join, demo, nodes, headless, window: isWindow }: Flags,
+  host: RunRecord['host'],
+  version: string,
+  secrets?: SecretKeeper,
+  printers?: SystemPrinters,
+): Promise<Launch> {
+  if (isWindow) await folder.publish({ isWindow })
+  let access = await accessInUse(dataDir, cluster, secrets)
+  const { log, close: closeLog } = await openLog({
+    dataDir,
+    service: { name: 'ticketcd-box-office', version },
+    onFailure: error => process.stderr.write(`The log cannot be written: ${error.message}.\n`),
+  })
+  log.info({ 'event.action': 'host-started', 'file.path': dataDir }, `started as ${host} host`)
+  crashWithLog(log, closeLog)
+  if (join) {
+    await joinAtStart(join, { dataDir, ...access, secrets, version, log }).catch(async (error: unknown) => {
+      await Promise.all([folder.release(), closeLog()])
+      throw error
+    })
+    access = await accessInUse(dataDir, cluster, secrets)
+  }
+  let app: App | undefined
+  const commands = await serveOrders<Pick<App, 'invite'>>({
+    invite: wanted => app?.invite(wanted) ?? Promise.reject(new Refusal('STARTING', {})),
+  })
+  await folder.publish({ control: commands.address, isLoadingDemo: demo || undefined })
+  return {
+    outcome: 'owned',
+    log,
+    folder,
+    start(files) {
+      const onCluster = ({ endpoints, namespace }: ClusterAccess) => {
+        folder.publish({ endpoints: [...endpoints], namespace }).catch((error: unknown) => {
+          log.warn(
+            { 'event.action': 'endpoints-not-published', err: error },
+            'could not save where the cluster is; commands will not find it',
+          )
+        })
+      }
+      const pages = { files, isWindow, hasWindow: !headless, isAttended: !headless && !isWindow }
+      app = createApp({
+        dataDir,
+        ...access,
+        ...pages,
+        secrets,
+        printers,
+        demo,
+        nodes,
+        onCluster,
+        version,
+        log,
+      })
+      // The host reports a start that fails.
+      if (demo) app.ready.then(() => folder.publish({ isLoadingDemo: undefined })).catch(() => {})
+      return app
+    },
+    // On a full disk, a later start just is not warned.
+    sayEnding: () => folder.publish({ isEnding: true }).catch(() => {}),
+    async close() {
+      commands.close()
+      await app?.close()
+      await folder.release()
+      await closeLog()
+    },
+  }
+}
+
+/** Logs an uncaught exception, then ends the process as Node would. */
+function crashWithLog(log: Log, closeLog: () => Promise<void>): void {
+  process.once('uncaughtException', async error => {
+    process.stderr.write(`${error.stack ?? error.message}\n`)
+    log.error({ 'event.action': 'host-crashed', err: error }, 'the application stops because of a bug')
+    await closeLog()
+    process.exit(1)
+  })
+}

@@ -1,5 +1,0 @@
-export * from './baskets'
-export * from './venue'
-export * from './orders'
-export * from './sales'
-export type { ModelRequest } from './request'

@@ -1,0 +1,129 @@
+import { createReadStream, existsSync, writeFileSync } from 'node:fs'
+import { truncate } from 'node:fs/promises'
+import { createInterface } from 'node:readline'
+import { coded, MessageError } from '#shared/languages/coded'
+import type { Log } from '../logging/log'
+import { open } from '../os/file-system'
+import { linesBackwards } from './lines-backwards'
+import { rewriteLines } from './rewrite-lines'
+
+/** A file of JSON lines. */
+export interface JournalFile<Line> {
+  /** On return the line survives a crash of this process. It reaches the disk a moment later, or on `sync`. */
+  append(line: Line): void
+  /** Resolves when every line so far is on disk, where a power cut cannot take it back. */
+  sync(): Promise<void>
+  /** As `rewriteLines`. Lines may be appended meanwhile; a `sync` then waits until they are in the new file. */
+  rewrite(edit: (line: Line) => Line): Promise<void>
+  close(): Promise<void>
+}
+
+/** Lines that nobody waits for go to the disk together, after this time. */
+const syncAfterMs = 100
+
+/** Opens (or makes) the file at `path` for more lines. */
+export async function openJournalFile<Line>(path: string): Promise<JournalFile<Line>> {
+  let file = await open(path, 'a', 0o600)
+  /** A write that failed may have left half a line; the next one begins on a line of its own. */
+  let torn = false
+  let due: NodeJS.Timeout | undefined
+  let rewriting: { done: Promise<void>; held: Line[] } | undefined
+
+  async function sync(): Promise<void> {
+    clearTimeout(due)
+    due = undefined
+    if (rewriting) await rewriting.done
+    await file.datasync()
+  }
+
+  // Writes synchronously to the system's cache: a line takes a few microseconds, and ten times as long through a
+  // worker thread. Only the flush to disk is awaited.
+  function append(line: Line): void {
+    if (rewriting) return void rewriting.held.push(line)
+    const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
+    torn = true
+    // Unlike `writeSync`, this throws if a nearly full disk takes only a part of the line.
+    writeFileSync(file.fd, text)
+    torn = false
+    // A disk that fails is reported by the next flush that somebody waits for.
+    due ??= setTimeout(() => sync().catch(() => {}), syncAfterMs).unref()
+  }
+
+  /** Windows replaces no file that is open. */
+  async function whileClosed(work: () => Promise<void>, held: Line[]): Promise<void> {
+    try {
+      await file.close()
+      await work()
+    } finally {
+      file = await open(path, 'a', 0o600)
+      rewriting = undefined
+      for (const line of held) append(line)
+    }
+  }
+
+  return {
+    append,
+    sync,
+    rewrite: edit =>
+      rewriteLines(path, edit, work => {
+        const held: Line[] = []
+        rewriting = { held, done: whileClosed(work, held) }
+        return rewriting.done
+      }),
+    async close() {
+      await sync()
+      await file.close()
+    },
+  }
+}
+
+/**
+ * Reads a journal's lines; a missing file has none. Skips lines that are not JSON, including a last line
+ * that is still being written.
+ * @param start the first byte of the line to begin with
+ * @throws Error at a line with a `v` above 1, which a later release uses to mark lines that must not be skipped
+ */
+export async function* linesOf<Line>(path: string, log?: Log, start = 0): AsyncGenerator<Line> {
+  if (!existsSync(path)) return
+  let number = 0
+  for await (const text of textsOf(path, start)) {
+    number++
+    if (text === '') continue
+    let line: Line
+    try {
+      line = JSON.parse(text)
+    } catch {
+      log?.error(
+        {
+          'event.action': 'journal-unreadable-line',
+          'file.path': path,
+          'file.line': number,
+          ...(start > 0 && { 'file.offset': start }),
+        },
+        'a line of a journal cannot be read and is left out',
+      )
+      continue
+    }
+    if (Object(line).v > 1) throw new MessageError(coded.start.writtenByNewer(path))
+    yield line
+  }
+}
+
+/** Closes the file also for a reader that stops early. */
+async function* textsOf(path: string, start: number): AsyncGenerator<string> {
+  const input = createReadStream(path, { start })
+  try {
+    yield* createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })
+  } finally {
+    input.destroy()
+  }
+}
+
+/** Cuts off the line that a crash tore, so that the next one begins on a line of its own. */
+export async function cutTornLine(path: string, log: Log): Promise<void> {
+  let torn: { bytes: Buffer; start: number } | undefined
+  for await (torn of linesBackwards(path)) break
+  if (!torn?.bytes.length) return
+  log.warn({ 'event.action': 'journal-torn-line', 'file.path': path }, 'cut a torn line off a journal')
+  await truncate(path, torn.start)
+}

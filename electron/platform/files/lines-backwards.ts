@@ -1,0 +1,29 @@
+import { existsSync } from 'node:fs'
+import { open } from '../os/file-system'
+
+const partBytes = 256 * 1024
+const newline = 0x0a
+
+/**
+ * Reads a file's lines from the last to the first, each with the place of its first byte. The first that it yields is what
+ * follows the last line break, and so is empty in a whole file. A missing file has none.
+ */
+export async function* linesBackwards(path: string): AsyncGenerator<{ bytes: Buffer; start: number }> {
+  if (!existsSync(path)) return
+  const file = await open(path)
+  try {
+    let rest = Buffer.alloc(0)
+    for (let to = (await file.stat()).size; to > 0; to -= partBytes) {
+      const from = Math.max(0, to - partBytes)
+      const { buffer } = await file.read(Buffer.alloc(to - from), 0, to - from, from)
+      rest = Buffer.concat([buffer, rest])
+      for (let at = rest.lastIndexOf(newline); at >= 0; at = rest.lastIndexOf(newline)) {
+        yield { bytes: rest.subarray(at + 1), start: from + at + 1 }
+        rest = rest.subarray(0, at)
+      }
+    }
+    yield { bytes: rest, start: 0 }
+  } finally {
+    await file.close()
+  }
+}

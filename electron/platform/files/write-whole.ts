@@ -1,0 +1,26 @@
+import { randomUUID } from 'node:crypto'
+import { writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import { open, rename, rm, syncFolder } from '../os/file-system'
+
+/**
+ * Writes a file atomically and durably: a power cut leaves the old or the new content, and only the new once this has
+ * resolved. Readable by the owner only.
+ */
+export async function writeWhole(path: string, content: string | AsyncIterable<Uint8Array>): Promise<void> {
+  const draft = `${path}.${randomUUID()}`
+  try {
+    const file = await open(draft, 'wx', 0o600)
+    try {
+      await writeFile(file, content)
+      await file.sync()
+    } finally {
+      await file.close()
+    }
+    await rename(draft, path)
+  } catch (error) {
+    await rm(draft, { force: true }).catch(() => {})
+    throw error
+  }
+  await syncFolder(dirname(path))
+}

@@ -1,0 +1,22 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { sourcesIn } from '../../tools/testing/sources'
+import { platform } from '.'
+import { contract } from './contract'
+
+it('is where the application asks which system it runs on', () => {
+  const asking = sourcesIn('electron')
+    .filter(({ file, text }) => text.includes('process.platform') && !/^(desktop|packaging)\b/.test(file))
+    .map(({ file }) => file)
+  expect(asking).toEqual([join('platform', 'index.ts')])
+})
+
+describe(`the platform layer on ${platform.name}`, () => {
+  it.each(Object.entries(contract))('%s', async (_, check) => {
+    const folder = await mkdtemp(join(tmpdir(), 'ticketcd-platform-'))
+    onTestFinished(() => rm(folder, { recursive: true, force: true }))
+    await check(folder)
+  })
+})

@@ -1,7 +1,0 @@
-import type { BackgroundJob } from '../terminal/background-job'
-
-/** Begins a duty that a test has made by itself, as its terminal would. */
-export function begun<Own extends BackgroundJob>(backgroundJob: Own): Own {
-  backgroundJob.begin()
-  return backgroundJob
-}

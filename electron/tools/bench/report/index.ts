@@ -1,0 +1,83 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Connection } from '../../../cluster/etcd/model'
+import { startLoader } from '../../../data/warehouse/loader'
+import { openStore } from '../../../data/warehouse/store'
+import { venueDays } from '../../../data/warehouse/venue-days'
+import type { Invocation } from '../../../hosts/cli/command'
+import { startCluster } from '../../testing/cluster'
+import { quietLog } from '../../testing/log'
+import { countOf, pairsOf } from '../flags'
+import { type Pair, report } from '../measure'
+import { writeSoldOrders } from '../population'
+import { measureBesideKeys } from './beside-keys'
+import { measureEachReport, type ReportTime, repeatSales } from './many-tickets'
+
+interface Measured {
+  /** Milliseconds that the copy and the keys each took to answer. */
+  pairs: Pair[]
+  /** How fast the copy was built from the existing orders. */
+  ordersPerSecond: number
+  /** The number of tickets that `times` was measured with. */
+  tickets: number
+  times: ReportTime[]
+}
+
+/**
+ * `cli bench report`: compares reading revenue by type of event from the reporting copy with adding it up from the
+ * orders' keys, as TickETCD did. Runs on its own cluster with `--sold` orders. Then times every report over `--tickets`
+ * tickets.
+ */
+export async function benchReport({ flags, values, io }: Invocation): Promise<number> {
+  const options = {
+    orders: countOf(values, 'sold', 100_000),
+    tickets: countOf(values, 'tickets', 5_000_000),
+    pairs: pairsOf(values),
+  }
+  await using cluster = await startCluster({ nodes: 1 })
+  io.err(`Writing ${options.orders} orders`)
+  const { pairs, ordersPerSecond, tickets, times } = await measureReport(cluster.connection(), options)
+  const measured = { ...report('report', pairs), orders: options.orders, ordersPerSecond, tickets, times }
+  if (flags.json) {
+    io.out(JSON.stringify(measured))
+    return 0
+  }
+  io.out(
+    `A report takes ${measured.ratio} of the time that adding up ${options.orders} orders takes ` +
+      `(${measured.interval.join(' to ')}): ${measured.ours.median} ms beside ${measured.raw.median} ms. ` +
+      `The copy was made of ${ordersPerSecond} orders a second.`,
+  )
+  io.out(`Over ${tickets} tickets, in milliseconds (p50, p95):`)
+  for (const { name, p50Ms, p95Ms } of times)
+    io.out(`  ${name.padEnd(16)}${p50Ms.toFixed(0).padStart(5)}${p95Ms.toFixed(0).padStart(6)}`)
+  return 0
+}
+
+/** @param options how many orders there are, over how many tickets reports are read, and how many pairs are measured */
+export async function measureReport(
+  connection: Connection,
+  { orders, tickets, pairs }: { orders: number; tickets: number; pairs: number },
+): Promise<Measured> {
+  await writeSoldOrders(connection, orders)
+  const { revision } = await connection.range('', '\0', { limit: 1 })
+  const { name, momentOf } = await venueDays(connection)
+  const folder = await mkdtemp(join(tmpdir(), 'box-office-bench-'))
+  const file = join(folder, 'reports.duckdb')
+  try {
+    const store = await openStore(file, name)
+    const startedAt = performance.now()
+    const loader = await startLoader({ connection, store, momentOf, log: quietLog, onState: () => {} })
+    await loader.reached(revision)
+    const ordersPerSecond = Math.round((1_000 * orders) / (performance.now() - startedAt))
+    const measured = await measureBesideKeys(connection, store, pairs).finally(async () => {
+      await loader.close()
+      store.close()
+    })
+    const repeated = await repeatSales(file, tickets)
+    const times = await measureEachReport(file, name, 20)
+    return { pairs: measured, ordersPerSecond, tickets: repeated, times }
+  } finally {
+    await rm(folder, { recursive: true })
+  }
+}

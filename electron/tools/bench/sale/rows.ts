@@ -1,0 +1,62 @@
+import type { Io } from '../../../hosts/cli/command'
+import type { TestCluster } from '../../testing/cluster'
+import { interleavedPairs, type Pair } from '../measure'
+import { type SaleResult, saleResult } from './report'
+import { type Figures, startTerminals, type TerminalsOptions } from './terminals'
+
+/** How long each side of a pair is loaded. Sales that are under way at the end do not count, so each client needs time for many. */
+const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
+/** Unmeasured load before the first pair: freshly loaded code takes three times as long. */
+const warmUpMs = 8_000
+
+/** What can be measured of a sale. */
+const rows = {
+  atOnce: { way: 'at-once', watching: true },
+  held: { way: 'held', watching: true },
+  transactionsAlone: { way: 'at-once', watching: false },
+} as const
+export type Row = keyof typeof rows
+
+export const titles: Record<Row, string> = {
+  atOnce: 'Sold at once, in one transaction',
+  held: 'Held, then sold',
+  transactionsAlone: 'Sold at once, beside bare clients that do not watch',
+}
+
+/** Measures one row, and prints each pair as it finishes. */
+export async function measureRow(
+  cluster: TestCluster,
+  row: Row,
+  { clients, pairs, io }: { clients: number; pairs: number; io: Io },
+): Promise<SaleResult> {
+  const onPair = ({ ours, raw }: Pair<Figures>, index: number) =>
+    io.err(
+      `${titles[row]} ${index + 1}/${pairs}: ` +
+        `${Math.round(ours.ordersPerSecond)} beside ${Math.round(raw.ordersPerSecond)} orders a second`,
+    )
+  const loadMs = loadMsOf(clients)
+  const warmUps = Math.ceil(warmUpMs / loadMs)
+  return saleResult(
+    await measureSale(cluster, { ...rows[row], count: clients, pairs, loadMs, warmUps, onPair }),
+  )
+}
+
+/** Pairs of loads, after both sides have been warmed up. @throws Error when an acknowledged order is not there. */
+export async function measureSale(
+  cluster: TestCluster,
+  options: TerminalsOptions & {
+    pairs: number
+    loadMs: number
+    warmUps: number
+    onPair?(pair: Pair<Figures>, index: number): void
+  },
+): Promise<Pair<Figures>[]> {
+  const { pairs, loadMs, warmUps, onPair } = options
+  await using terminals = await startTerminals(cluster, options)
+  const ours = () => terminals.sell(loadMs)
+  const raw = () => terminals.repeat(loadMs)
+  for (let n = 0; n < warmUps; n++) await terminals.warmUp(loadMs)
+  const measured = await interleavedPairs(pairs, { ours, raw, ...(onPair && { onPair }) })
+  await terminals.verify()
+  return measured
+}

@@ -1,0 +1,57 @@
+import { connect } from '../../../cluster/etcd/connection'
+import type { Txn } from '../../../cluster/etcd/model'
+import { quietLog } from '../../testing/log'
+import { startTerminal, type TestTerminal } from '../../testing/terminal'
+import { ticketTypeKey } from '../arena'
+import { type BareClient, type Prepared, startBareClient } from '../bare-client'
+import { type Recorded, recorded } from '../recorded'
+import { Stock } from './stock'
+
+/** A terminal, and beside it a bare client that makes the same transactions in a namespace of its own. */
+export interface Till {
+  terminal: TestTerminal
+  sent: Recorded
+  bare: BareClient
+  stock: Stock
+}
+
+/** The event to sell, which exists in both namespaces. */
+export interface Arena {
+  eventId: string
+  /** The revision at which it was opened in the terminals' namespace. */
+  revision: number
+  /** The revision at which it was opened in the bare clients' namespace. */
+  bareRevision: number
+}
+
+/** Orders prepared for each order that the terminal just sold, so that the bare client does not run out. */
+const stockFactor = 5
+
+export async function startTill(
+  options: { endpoints: string[]; namespace: string; bareNamespace: string },
+  id: string,
+): Promise<Till> {
+  const { endpoints, namespace, bareNamespace } = options
+  const sent = recorded(connect({ endpoints, namespace, seed: id, log: quietLog }))
+  const terminal = await startTerminal({ connection: () => sent.connection }, { id, namespace })
+  // The member that this terminal talks to.
+  const [endpoint = ''] = sent.connection.endpoints
+  const bare = await startBareClient({ endpoint, namespace: bareNamespace })
+  return { terminal, sent, bare, stock: new Stock(bare) }
+}
+
+/** Prepares the bare client's requests from the orders its terminal `made`, outside the measured time. */
+export function restock({ bare, stock }: Till, { eventId, bareRevision }: Arena, made: Txn[][]): void {
+  bare.learn(ticketTypeKey(eventId), bareRevision)
+  for (const order of made) stock.add(order)
+  stock.fill(Math.max(50, stockFactor * made.length))
+}
+
+export async function sendAll(bare: BareClient, order: readonly Prepared[]): Promise<void> {
+  for (const prepared of order) await bare.send(prepared)
+}
+
+export async function endTill({ terminal, bare }: Till): Promise<void> {
+  bare.close()
+  await terminal[Symbol.asyncDispose]()
+}

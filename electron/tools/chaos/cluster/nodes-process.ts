@@ -1,0 +1,151 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { EtcdBinary } from '../../../cluster/etcd/local'
+import { readOrDrawCluster } from '../../../cluster/etcd/local/cluster-file'
+import type { ClusterNode } from '../../../cluster/etcd/local/cluster-shape'
+import { findNodes } from '../../../cluster/etcd/local/found-nodes'
+import { clientUrl, nodeDataPath, peerUrl } from '../../../cluster/etcd/local/node-arguments'
+import { planNode } from '../../../cluster/etcd/local/node-plan'
+import { type NotedCluster, noteCluster } from '../../../cluster/etcd/local/noted-cluster'
+import { waitForQuorum } from '../../../cluster/etcd/local/quorum'
+import { serveTasks } from '../../bench/processes'
+import { quietLog as log } from '../../testing/log'
+import { mutants } from '../mutants'
+import { patiently } from '../patiently'
+import { type Beginning, type StartRule, theRule, whoBegins } from './start-rule'
+
+/*
+ * The parent process of a campaign's etcd nodes. The embedded cluster's supervisor restarts a dead node at once; here
+ * the campaign decides when. The embedded cluster's own rule and notes still decide which nodes start, and how. The
+ * nodes end with this process, and this process ends with the campaign.
+ */
+
+/** Where a node is; its name is stable, its process and its data are not. */
+export interface NodeAddress {
+  name: string
+  endpoint: string
+  peerUrl: string
+  dataPath: string
+}
+
+export interface FoundInput {
+  dataDir: string
+  nodes: 1 | 3 | 5
+  binary: EtcdBinary
+  quotaBytes: number
+  mutant?: string | undefined
+}
+
+let given: FoundInput
+let rule: StartRule = theRule
+let noted: NotedCluster
+const running = new Map<string, ChildProcess>()
+const folder = () => join(given.dataDir, 'etcd')
+
+/** Starts nodes one after another. A node without data gets the member list from the nodes started before it. */
+async function begin(beginnings: readonly Beginning[], cluster = noted.now): Promise<void> {
+  const isAwaited = beginnings.some(({ as }) => as !== 'member')
+  for (const { node, as, flags = [] } of beginnings) {
+    if (running.has(node.name)) continue
+    const plan = await planNode(cluster, node, { folder: folder(), binary: given.binary, as, isAwaited })
+    // Of a flag that is named twice the last one counts.
+    const child = spawn(
+      plan.command,
+      [...plan.arguments, `--quota-backend-bytes=${given.quotaBytes}`, ...flags],
+      { stdio: 'ignore', env: { PATH: process.env.PATH } },
+    )
+    running.set(node.name, child)
+    child.once('exit', () => {
+      if (running.get(node.name) === child) running.delete(node.name)
+    })
+    const { answersAt } = plan
+    if (answersAt) await patiently(() => fetch(answersAt))
+  }
+}
+
+const withoutNote = ({ name, clientPort, peerPort }: ClusterNode): ClusterNode => ({
+  name,
+  clientPort,
+  peerPort,
+})
+
+async function end(name: string): Promise<void> {
+  const child = running.get(name)
+  if (!child) return
+  const gone = once(child, 'exit')
+  child.kill('SIGKILL')
+  await gone
+}
+
+const tasks = {
+  /** Begins a cluster, and resolves when it answers. */
+  async found(input: FoundInput): Promise<NodeAddress[]> {
+    given = input
+    rule = { ...theRule, ...mutants[input.mutant ?? '']?.start }
+    const cluster = await readOrDrawCluster(input.dataDir, input.nodes)
+    await begin(
+      cluster.nodes.map(node => ({ node, as: 'founder' })),
+      cluster,
+    )
+    await waitForQuorum(cluster.nodes.map(clientUrl), AbortSignal.timeout(30_000))
+    const names = cluster.nodes.map(({ name }) => name)
+    noted = await noteCluster(cluster, names, { dataDir: input.dataDir, log, onNote() {} })
+    return cluster.nodes.map(node => ({
+      name: node.name,
+      endpoint: clientUrl(node),
+      peerUrl: peerUrl(node),
+      dataPath: nodeDataPath(join(folder(), node.name)),
+    }))
+  },
+
+  /** Sends SIGKILL and waits for the process to end. */
+  kill: ({ name }: { name: string }) => end(name),
+
+  async signal({ name, signal }: { name: string; signal: 'SIGSTOP' | 'SIGCONT' }): Promise<void> {
+    running.get(name)?.kill(signal)
+  },
+
+  /**
+   * Starts those of these nodes that the rule allows, given what is on the disks now.
+   * @param goOnWith the node whose data a person chose to continue with
+   * @returns the names of the nodes left out: all nodes if a person has to decide
+   */
+  async start({
+    names,
+    goOnWith,
+  }: {
+    names: readonly string[]
+    goOnWith: string | undefined
+  }): Promise<string[]> {
+    const may = whoBegins(rule, findNodes(noted.now, folder()), goOnWith)
+    await begin(may.filter(({ node }) => names.includes(node.name)))
+    return noted.now.nodes.map(({ name }) => name).filter(name => !may.some(({ node }) => node.name === name))
+  },
+
+  /** Starts an empty node that was just added to the cluster. @param beside the members that the cluster knows */
+  async startNewcomer({ name, beside }: { name: string; beside: readonly string[] }): Promise<void> {
+    await end(name)
+    await rm(nodeDataPath(join(folder(), name)), { recursive: true, force: true })
+    await noted.change(cluster => ({
+      ...cluster,
+      nodes: cluster.nodes.map(node => (node.name === name ? withoutNote(node) : node)),
+    }))
+    const nodes = noted.now.nodes.filter(node => beside.includes(node.name))
+    const newcomers = nodes.filter(node => node.name === name)
+    await begin(
+      newcomers.map(node => ({ node, as: 'newcomer' })),
+      { ...noted.now, nodes },
+    )
+  },
+
+  /** Records each node's progress, as the application does every minute, and that this node votes. */
+  note: ({ name }: { name: string }) => noted.counts(name),
+}
+
+export type NodeTasks = typeof tasks
+
+serveTasks(tasks, async () => {
+  await Promise.all([...running.keys()].map(end))
+})

@@ -1,0 +1,47 @@
+import { LocalClusterFailure } from '../../../cluster/etcd/local'
+import type { ClusterNode } from '../../../cluster/etcd/local/cluster-shape'
+import { type FoundNode, type Starting, whoStarts } from '../../../cluster/etcd/local/who-starts'
+
+/** A node to start; `flags` are extra etcd flags that a mutant's rule adds. */
+export interface Beginning extends Starting {
+  flags?: readonly string[]
+}
+
+/** Which nodes start after all were down. */
+export interface StartRule {
+  whoStarts(found: readonly FoundNode[], usedBefore: boolean): Beginning[]
+  /** The nodes to start after a person chose to continue with one node's data. */
+  goingOnWith(...decided: Parameters<typeof goingOnWith>): Beginning[]
+}
+
+/**
+ * The node starts with just enough empty ones for a majority, which can elect no other. So its whole log survives, as in the
+ * product's rescue, and the cluster keeps its revisions for the checker.
+ */
+function goingOnWith(name: string, nodes: readonly ClusterNode[]): Starting[] {
+  const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]
+  const beside = others.slice(0, Math.floor(nodes.length / 2))
+  return [
+    ...own.map(node => ({ node, as: 'member' as const })),
+    ...beside.map(node => ({ node, as: 'newcomer' as const })),
+  ]
+}
+
+/** The embedded cluster's real rule for who starts. */
+export const theRule: StartRule = { whoStarts, goingOnWith }
+
+/** @returns no nodes if a person has to decide */
+export function whoBegins(
+  rule: StartRule,
+  found: readonly FoundNode[],
+  goOnWith: string | undefined,
+): Beginning[] {
+  const nodes = found.map(({ node }) => node)
+  if (goOnWith !== undefined) return rule.goingOnWith(goOnWith, nodes)
+  try {
+    return rule.whoStarts(found, true)
+  } catch (error) {
+    if (error instanceof LocalClusterFailure && error.reason === 'data-lost') return []
+    throw error
+  }
+}

@@ -1,0 +1,33 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { mkdtemp, rm, symlink } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { formatVersions } from '../../data/keyspace'
+import { bundled } from '../bench/bundled'
+
+const root = join(import.meta.dirname, '..', '..', '..')
+
+/** The release before this one in docs/reference/formats.md, and the highest level that it knows. */
+export const previousRelease = { commit: '66e3a99d', level: formatVersions.changes }
+
+/** Whether `commit` is the previous release or a later commit. False in a clone without its history. */
+export const canRunBeside = (commit: string): boolean =>
+  spawnSync('git', ['merge-base', '--is-ancestor', '--end-of-options', previousRelease.commit, commit], {
+    cwd: root,
+  }).status === 0
+
+/** Bundles the campaign's terminal of another commit as `tillScript`, to be run with this checkout's packages. */
+export async function unpackRelease(commit: string): Promise<{ tillScript: string } & AsyncDisposable> {
+  const dir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
+  execFileSync('git', ['archive', '--output', join(dir, 'sources.tar'), commit], { cwd: root })
+  execFileSync('tar', ['-xf', 'sources.tar'], { cwd: dir })
+  await symlink(join(root, 'node_modules'), join(dir, 'node_modules'), 'junction')
+  // The folder moved after 0.11.0.
+  const folder = existsSync(join(dir, 'electron/tools')) ? 'tools/chaos' : 'lab/campaign'
+  const source = join(dir, 'electron', folder, 'till/terminal-process.ts')
+  return {
+    tillScript: await bundled(source, [], join(dir, 'out')),
+    [Symbol.asyncDispose]: () => rm(dir, { recursive: true, force: true }),
+  }
+}

@@ -1,0 +1,50 @@
+import type { Connection } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { keepReportingCopy, type ReportingCopy } from '../testing/reporting-copy'
+import type { Violation } from './checker'
+import { venue } from './venue'
+
+const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
+
+/**
+ * Compares a reporting copy that ran throughout a campaign with a copy built at the end, and the revenue in both with
+ * the audit's.
+ * @param kept the money kept from the orders, by currency, in minor units
+ */
+export async function copyViolations(
+  copy: ReportingCopy,
+  connection: Connection,
+  { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
+): Promise<Violation[]> {
+  // A copy advances its revision only on a change that matters to reports, so rewrite the event unchanged.
+  const event = await connection.get(keyspace.event.key(venue.eventId))
+  if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })
+  await using anew = await keepReportingCopy(connection)
+  const [had, wanted] = [await copy.content(revision), await anew.content(revision)]
+  const differing = Object.keys(wanted).flatMap(table => {
+    const [own, other] = [textsOf(had[table]), textsOf(wanted[table])]
+    const rows = [...own.filter(row => !other.includes(row)), ...other.filter(row => !own.includes(row))]
+    return rows.slice(0, 3).map(row => violation('reports-differ', `${table}: ${row}`))
+  })
+  const found = await anew.store.read(reader =>
+    reader.runAndReadAll(`
+      SELECT currency, sum(sold), sum(paid) FROM (
+          SELECT order_id, paid_minor AS sold, 0 AS paid FROM tickets
+          UNION ALL SELECT order_id, paid_minor, 0 FROM goods
+          UNION ALL SELECT order_id, held_minor - due_minor, 0 FROM deposits
+          UNION ALL SELECT order_id, 0, amount_minor FROM payments)
+        JOIN orders USING (order_id)
+      -- The audit leaves out the deposits of orders that were not sold.
+      WHERE status IN ('sold', 'void') GROUP BY currency`),
+  )
+  const money = found.getRows().flatMap(([currency, sold, payments]) => {
+    const orders = kept[String(currency)]
+    return Number(sold) === orders && Number(payments) === orders
+      ? []
+      : [violation('reports-money', `${currency}: sold ${sold}, payments ${payments}, orders ${orders}`)]
+  })
+  return [...differing, ...money]
+}
+
+const textsOf = (rows: readonly unknown[] = []) => rows.map(row => JSON.stringify(row))

@@ -1,0 +1,137 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { seededRandom } from '../../../services/demo/venue/random'
+import { sharedNow } from '../../bench/clock'
+import { audit } from '../aftermath'
+import { Belongings } from '../belongings'
+import type { ChaosOptions, Restore } from '../options'
+import { type ChaosResult, resultOf } from '../result'
+import type { Struck } from '../strike'
+import { openVenue, requireShifts } from '../venue'
+import { checkRestores } from './checker'
+import { erasedIn, journalViolations } from './checker/people'
+import { startRestoredCluster } from './cluster'
+import { courses, grows, leftAlone, type Stage, sell, stored } from './course'
+import { startMailSink } from './mail-sink'
+import { fewCustomers } from './operations'
+import { openShop } from './shop'
+import { createTill } from './tills'
+
+/** Two stretches of selling come before the first restore. */
+const stretchesOf: Record<Restore, number> = { 'all tills on': 1, 'one till away': 3 }
+const waitsMs = 120_000
+const waitsForEachOrderMs = 1_000
+/** A till rewrites its journals half a second after an erasure, which takes long on a busy machine. */
+const forgetsWithinMs = 90_000
+
+/** Restores a backup while tills sell, and checks the history. @throws Error when the campaign itself could not run. */
+export async function runRestores(options: ChaosOptions, restores: readonly Restore[]): Promise<ChaosResult> {
+  const { seed, mutant, signal, windows = 3, thinkMs = 150, onProgress } = options
+  const began = performance.now()
+  const seconds = () => (performance.now() - began) / 1_000
+  const tell = (what: string) => onProgress?.(`${Math.round(seconds())} s: ${what}`)
+  await using stack = new Belongings()
+  const folder = await mkdtemp(join(tmpdir(), 'box-office-campaign-'))
+  stack.use({ [Symbol.asyncDispose]: () => rm(folder, { recursive: true, force: true, maxRetries: 5 }) })
+  const { port, mails } = stack.use(await startMailSink())
+  const cluster = stack.use(await startRestoredCluster(folder, options.nodes))
+  const { direct, endpoints, namespace, ages, world } = cluster
+  await openVenue(direct, options.orders)
+  await requireShifts(direct)
+
+  const settings = { endpoints, namespace, seed, mutant, windows, thinkMs }
+  const tillOf = async (n: number) =>
+    stack.use(await createTill(folder, { ...settings, id: `T${String(n).padStart(2, '0')}` }))
+  const first = await tillOf(1)
+  const others = await Promise.all(Array.from({ length: options.terminals - 1 }, (_, n) => tillOf(n + 2)))
+  const tills = [first, ...others] as const
+  await Promise.all(tills.map(till => till.start()))
+  await first.ask('useMailServer', port)
+  const former = await first.ask('makeKey', 'Former shop')
+  await cluster.observed()
+  const shop = stack.use(
+    openShop(await first.ask('makeKey', 'Shop'), tills, world, seededRandom(seed, 'shop')),
+  )
+  await Promise.all(tills.map(till => till.ask('sell', undefined)))
+  tell(`${tills.length} tills sell on ${options.nodes} nodes, seed ${seed}`)
+
+  const struck: Struck[] = []
+  const voidBecause: string[] = []
+  const stage: Stage = {
+    cluster,
+    tills,
+    shop,
+    faults: options.faults,
+    orders: Math.ceil(options.orders / restores.reduce((sum, one) => sum + stretchesOf[one], 2)),
+    strike(name) {
+      struck.push({ name, at: sharedNow() })
+      tell(name)
+    },
+    async until(wanted) {
+      const lacking = () => Object.keys(wanted).filter(name => !wanted[name]?.())
+      const giveUpAt = performance.now() + waitsMs + stage.orders * waitsForEachOrderMs
+      while (lacking().length > 0 && performance.now() < giveUpAt) await pause(50, undefined, { signal })
+      voidBecause.push(...lacking().map(name => `it waited in vain for ${name}`))
+    },
+  }
+
+  const living = () => stored(stage, 'user').filter(({ value }) => !value.erasedAt)
+  await sell(stage, { customers: () => living().length >= fewCustomers })
+  await cluster.backUp()
+  tell('backup taken')
+  await first.ask('revokeKey', former.key.keyId)
+  const isSettled = grows(() => stored(stage, 'settlement').length)
+  // While its performance sells, a settlement gets through only by luck.
+  await Promise.all(tills.map(till => till.ask('stop', undefined)))
+  await first.ask('settle', undefined)
+  await Promise.all(tills.map(till => till.ask('sell', undefined)))
+  await sell(stage, {
+    'an erasure': grows(() => erasedIn(world).length),
+    'an e-mail': grows(() => mails.length),
+    'a settlement': isSettled,
+    'a Z report': grows(() => stored(stage, 'closing').length),
+  })
+  shop.goOnWithRevoked(former)
+  for (const restore of restores) await courses[restore](stage)
+
+  await Promise.all([shop.close(), ...tills.map(till => till.ask('stop', undefined))])
+  tell('every window is closed')
+  const journals = await journalsOf(stage)
+  await Promise.all(tills.map(till => till.kill()))
+  await cluster.observed()
+  const attempts = (await Promise.all(tills.map(till => till.attempts()))).flat()
+  const leftAloneAt = struck.filter(({ name }) => name === leftAlone).map(({ at }) => at)
+  const outside = { calls: shop.calls, servedRevoked: shop.servedRevoked(), mails, leftAloneAt, journals }
+  const violations = [
+    ...checkRestores({ ages, attempts, ...outside }),
+    ...(await audit(endpoints, namespace)).violations,
+  ]
+  const open = (kind: string) => stored(stage, kind).filter(({ value }) => !value.settled).length
+  tell(
+    `${shop.calls.length} calls, ${mails.length} e-mails, ${erasedIn(world).length} erasures; open are ${open('lost')} lost sales or steps and ${open('conflict')} conflicts`,
+  )
+  const orders = stored(stage, 'order').filter(({ value }) => value.status !== 'abandoned').length
+  const revisions = ages.flatMap(({ steps }) => steps).length
+  return resultOf(options, {
+    orders,
+    revisions,
+    seconds: seconds(),
+    struck,
+    attempts,
+    voidBecause,
+    violations,
+  })
+}
+
+/** The tills' journals, once they have had the time to forget who was erased last. */
+async function journalsOf({ tills, cluster }: Stage): Promise<Map<string, string>> {
+  await cluster.observed()
+  for (const giveUpAt = performance.now() + forgetsWithinMs; ; await pause(500)) {
+    const journals = new Map<string, string>()
+    for (const till of tills) journals.set(till.id, await till.journals())
+    const isClean = journalViolations(journals, erasedIn(cluster.world)).length === 0
+    if (isClean || performance.now() > giveUpAt) return journals
+  }
+}

@@ -1,0 +1,74 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { newId } from '#shared/base/ids'
+import type { Random } from '../../../services/demo/venue/random'
+import { programAt } from '../../testing/api-venue'
+import type { World } from '../checker/world'
+import { venue } from '../venue'
+import type { Call } from './history'
+import type { Till } from './tills'
+
+type Key = { secret: string }
+
+const orderEveryMs = 700
+const tryRevokedEveryMs = 50
+
+/** A web shop. It orders through whichever till runs, and repeats its calls, also those that were answered. */
+export function openShop(key: Key, tills: readonly Till[], world: World, random: Random) {
+  const calls: (Call & { body: unknown })[] = []
+  let servedRevoked = 0
+  let isOpen = true
+
+  /** @returns undefined without an answer */
+  async function send(own: Key, ...call: Parameters<ReturnType<typeof programAt>>) {
+    const apis = tills.flatMap(till => till.api() ?? [])
+    return apis.length === 0 ? undefined : programAt(random.pick(apis), own)(...call).catch(() => undefined)
+  }
+
+  function newCall() {
+    const { eventId, floor } = venue.second
+    const { ticketType } = floor
+    const prices = world.get(`ticket:${eventId}:${ticketType}`)?.value.prices as { priceMinor: number }[]
+    const idempotencyKey = newId()
+    const body = {
+      tickets: [{ eventId, ticketType, priceType: 'adult', count: 1 }],
+      payments: [{ method: 'card', amountMinor: prices[0]?.priceMinor, reference: idempotencyKey }],
+    }
+    const call = { idempotencyKey, body, orderIds: new Set<string>() }
+    calls.push(call)
+    return call
+  }
+
+  async function order({ body, idempotencyKey, orderIds }: (typeof calls)[number]): Promise<void> {
+    const answer = await send(key, 'POST /orders', body, idempotencyKey)
+    if (answer?.status === 200) orderIds.add(answer.body.orderId)
+  }
+
+  async function keep(everyMs: number, work: () => Promise<void>): Promise<void> {
+    for (; isOpen; await pause(everyMs)) await work()
+  }
+  const ordering = keep(orderEveryMs, () =>
+    order(calls.length > 0 && random.next() < 0.4 ? random.pick(calls.slice(-5)) : newCall()),
+  )
+
+  async function close(): Promise<void> {
+    isOpen = false
+    await ordering
+  }
+
+  return {
+    calls,
+    servedRevoked: () => servedRevoked,
+    async repeatAnswered(): Promise<void> {
+      for (const call of calls.filter(({ orderIds }) => orderIds.size > 0)) await order(call)
+    },
+    /** From now on, another program keeps calling with this key. */
+    goOnWithRevoked(revoked: Key): void {
+      void keep(tryRevokedEveryMs, async () => {
+        if ((await send(revoked, 'GET /events'))?.status === 200) servedRevoked++
+      })
+    },
+    close,
+    [Symbol.asyncDispose]: close,
+  }
+}
+export type Shop = ReturnType<typeof openShop>

@@ -1,0 +1,23 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { openDoor } from '../../../services/door'
+import { followCluster } from '../../../services/door/follow'
+import { createLink } from '../../../services/door/link'
+import type { TestTerminal } from '../../testing/terminal'
+
+export type ChaosDoor = Awaited<ReturnType<typeof openChaosDoor>>
+
+/** A terminal's door, whose scans outlast a kill. The events are a week away, so its ushers fill its list themselves. */
+export async function openChaosDoor(terminal: TestTerminal) {
+  const door = await openDoor(terminal)
+  const link = createLink(terminal, door)
+  followCluster({ ...terminal, door })
+  door.connect(link)
+  link.handingIn.begin()
+  return {
+    ...door,
+    async handedIn(): Promise<void> {
+      link.wake()
+      while (door.own.that('waiting').length > 0) await pause(50)
+    },
+  }
+}

@@ -1,0 +1,52 @@
+import { ClusterFailure, type Connection, type Txn } from '../../../cluster/etcd/model'
+import type { Random } from '../../../services/demo/venue/random'
+import { tell } from '../../bench/processes'
+
+/**
+ * Network faults that act on whole messages; the proxies act on bytes.
+ * - `lose-answers`: some messages are carried out and never answered.
+ * - `deliver-late`: some arrive after their sender has given up, or even died.
+ * - `hush`: none is answered, and all arrive after a killed sender has had time to restart.
+ * - `silence`: none is answered, and all arrive after their sender has stopped waiting.
+ */
+export type Weather = 'fair' | 'lose-answers' | 'deliver-late' | 'hush' | 'silence'
+
+/** A message that the campaign, as the network, delivers `delayMs` from now. */
+export interface LateMessage {
+  late: Txn
+  delayMs: number
+}
+
+const share = 0.5
+/**
+ * A late message arrives after `leastMs` plus up to `spreadMs`. A terminal restarts in two or three seconds; it resends
+ * a sale for eight seconds, and then asks for the outcome.
+ */
+const arrival = {
+  'deliver-late': { leastMs: 0, spreadMs: 5_000 },
+  hush: { leastMs: 8_000, spreadMs: 2_000 },
+  silence: { leastMs: 14_000, spreadMs: 4_000 },
+}
+/** How long the sender waits for an answer. */
+const patienceMs = 150
+
+/** Wraps a connection so that its messages suffer the current `Weather`. */
+export function throughWeather(connection: Connection, weather: () => Weather, random: Random): Connection {
+  const noAnswer = () => new ClusterFailure('outcome-unknown', 'The network lost it')
+  return {
+    ...connection,
+    async txn(txn, options) {
+      const now = weather()
+      const all = now === 'silence' || now === 'hush'
+      if (now === 'fair' || (!all && random.next() > share)) return connection.txn(txn, options)
+      if (now === 'lose-answers') {
+        await connection.txn(txn, options)
+        throw noAnswer()
+      }
+      const { leastMs, spreadMs } = arrival[now]
+      tell({ late: txn, delayMs: leastMs + random.below(spreadMs) } satisfies LateMessage)
+      await new Promise(resolve => setTimeout(resolve, patienceMs))
+      throw noAnswer()
+    },
+  }
+}

@@ -1,0 +1,37 @@
+import { afterwardOperations } from './afterwards'
+import { basketOperations } from './baskets'
+import { blockOperations } from './blocks'
+import { customerOperations } from './customers'
+import { doorOperations } from './door'
+import { drawerOperations } from './drawers'
+import { goodsOperations } from './goods'
+import { manualTicketOperations } from './manual-tickets'
+import { moveOperations } from './moves'
+import type { Operation } from './operation'
+import { orderOperations } from './orders'
+import { otherDateOperations } from './other-dates'
+import { planOperations } from './plans'
+import { saleOperations } from './sales'
+import { seasonOperations } from './seasons'
+import { venueOperations } from './venue'
+import { waitingOperations } from './waiting'
+
+/** Everything that is done at the windows of a campaign. */
+export const operations: readonly Operation[] = [
+  ...basketOperations,
+  ...moveOperations,
+  ...saleOperations,
+  ...manualTicketOperations,
+  ...orderOperations,
+  ...afterwardOperations,
+  ...customerOperations,
+  ...waitingOperations,
+  ...blockOperations,
+  ...venueOperations,
+  ...planOperations,
+  ...doorOperations,
+  ...otherDateOperations,
+  ...drawerOperations,
+  ...goodsOperations,
+  ...seasonOperations,
+]

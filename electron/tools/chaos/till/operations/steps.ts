@@ -1,0 +1,77 @@
+import { newId } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
+import type { Order, StepId } from '#shared/orders/order'
+import type { KeyValue } from '../../../../cluster/etcd/model'
+import { keyspace } from '../../../../data/keyspace'
+import { remember, type Sold, type Window } from '../window'
+
+export const hasSold = ({ sold }: Window) => sold.some(({ lines }) => lines.length > 0)
+export const aSale = ({ sold, random }: Window): Sold =>
+  random.pick(sold.filter(({ lines }) => lines.length > 0))
+
+/** How many orders are searched for a suitable one. */
+const lookedAt = 12
+
+/** The orders from this id on, or none if the cluster does not answer. */
+export async function ordersFrom(
+  { connection }: Window['terminal'],
+  orderId: string,
+  limit: number,
+): Promise<Order[]> {
+  const { kvs } = await connection
+    .range(`order:${orderId}`, 'order;', { limit })
+    .catch((): { kvs: KeyValue[] } => ({ kvs: [] }))
+  return kvs.map(kv => keyspace.order.read(kv)).filter(order => order.status !== 'abandoned')
+}
+
+/** Picks an order, of any till, that was begun right after an order of this window: ids sort by time. */
+export async function recentOrder(
+  { terminal, sold, random }: Window,
+  isWanted: (order: Order) => boolean,
+): Promise<Order | undefined> {
+  if (sold.length === 0) return undefined
+  const orders = await ordersFrom(terminal, random.pick(sold).order.orderId, lookedAt)
+  return random.shuffled(orders.filter(isWanted))[0]
+}
+
+/** Takes a step on an order. If the outcome is unknown, the window later resends the step or asks about it. */
+export async function change(
+  window: Window,
+  operation: string,
+  orderId: string,
+  work: (step: StepId) => Promise<Order>,
+): Promise<'ok' | 'refused' | 'unknown' | 'broken'> {
+  const { terminal, recorder } = window
+  const step: StepId = { orderId, operationId: newId() }
+  const subject = { does: 'change-order', ...step } as const
+  const tryIt = async (name: string, how: () => Promise<Order>) => {
+    const told = await recorder.attempt(name, subject, how)
+    if (told.outcome === 'ok') note(window, told.value)
+    if (told.outcome === 'unknown')
+      window.unsettled.push({
+        again: async () => void (await tryIt(operation, () => work(step))),
+        settle: async () => void (await tryIt('settle a step', settled)),
+      })
+    return told.outcome
+  }
+  const settled = async () => {
+    const order = await terminal.selling.settleStep(step)
+    if (!order) throw new Refusal('ORDER_ABANDONED', { orderId })
+    return order
+  }
+  return tryIt(operation, () => work(step))
+}
+
+/** Remembers the order's unrefunded tickets, for this window's later operations. */
+function note(window: Window, order: Order): void {
+  const isBack = (line: Order['lines'][number]) =>
+    order.refunds.some(({ lines }) =>
+      lines.some(
+        ({ eventId, areaId, slot }) =>
+          eventId === line.eventId && areaId === line.areaId && slot === line.slot,
+      ),
+    )
+  const lines =
+    order.status === 'sold' || order.status === 'paying' ? order.lines.filter(line => !isBack(line)) : []
+  remember(window, order, lines)
+}

@@ -1,0 +1,60 @@
+import { slotState } from '#shared/selling/occupancy'
+import { stateOf } from '../../../../data/replica'
+import { pricesMinor, venue } from '../../venue'
+import { manager, type Window } from '../window'
+import type { Operation } from './operation'
+
+/** The event that is cancelled once half of its places are taken, which is late in a campaign. */
+const calledOff = ({ terminal }: Window) => {
+  const { eventId, floor } = venue.calledOff
+  const night = terminal.replica.state.inventories.get(eventId)
+  const area = night?.areas.get(floor.areaId)
+  return { cancellation: night?.event?.value.cancellation, area }
+}
+
+/** Operations that change the house while it is on sale. */
+export const venueOperations: readonly Operation[] = [
+  {
+    name: 'edit a price',
+    weight: 0.6,
+    async run({ terminal, recorder, random }) {
+      const eventId = random.pick([venue.eventId, venue.second.eventId])
+      const type = eventId === venue.eventId ? random.pick([...venue.hall.ticketTypes, 'floor']) : 'floor'
+      const shown = terminal.replica.state.inventories.get(eventId)?.ticketTypes.get(type)?.value.prices
+      const seenMinor = shown?.find(({ priceType }) => priceType === 'adult')?.priceMinor ?? 0
+      const step = { eventId, type, priceType: 'adult', seenMinor, priceMinor: random.pick(pricesMinor) }
+      await recorder.attempt('edit a price', { does: 'nothing-checked' }, () =>
+        terminal.events.setPrice(manager, step),
+      )
+    },
+  },
+  {
+    name: 'cancel an event',
+    weight: 1,
+    can(window) {
+      const { cancellation, area } = calledOff(window)
+      const capacity = area?.area?.value.capacity
+      if (cancellation || !area || !capacity) return false
+      let taken = 0
+      for (let slot = 0; slot < capacity; slot++) if (stateOf(area.claims, slot) !== slotState.free) taken++
+      return taken >= capacity / 2
+    },
+    run: window => cancel(window, 'cancel an event'),
+  },
+  {
+    // A terminal that asks to continue a cancellation takes it over.
+    name: 'go on with a cancellation',
+    weight: 0.5,
+    can(window) {
+      const { cancellation } = calledOff(window)
+      return cancellation?.done === false && cancellation.terminalId !== window.terminal.id
+    },
+    run: window => cancel(window, 'go on with a cancellation'),
+  },
+]
+
+async function cancel({ terminal, recorder }: Window, operation: string): Promise<void> {
+  await recorder.attempt(operation, { does: 'nothing-checked' }, () =>
+    terminal.events.cancel(manager, { eventId: venue.calledOff.eventId }),
+  )
+}

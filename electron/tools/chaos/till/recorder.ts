@@ -1,0 +1,93 @@
+import { openSync, writeSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { isRefusal } from '#shared/contract/refusals'
+import { ClusterFailure } from '../../../cluster/etcd/model'
+import { refusalOf } from '../../../terminal/refusing'
+import { sharedNow } from '../../bench/clock'
+import type { Attempt, Outcome, Subject } from '../history'
+
+/*
+ * A terminal's record of its attempts: one line when an attempt begins, one when it ends. Each line goes to the
+ * operating system at once, so killing the process loses nothing.
+ */
+
+type Line =
+  | { t: 'begin'; id: string; operation: string; subject: Subject; at: number }
+  | { t: 'end'; id: string; at: number; outcome: Outcome; code?: string; stepId?: string }
+
+/** An attempt's outcome, as its caller sees it. */
+export type Told<T> =
+  | { outcome: 'ok'; value: T }
+  | { outcome: 'refused' | 'unknown' | 'broken'; code: string }
+
+export interface Recorder {
+  /** Runs `work` and records its times and outcome. `stepOf` returns the mark that it left in its basket. */
+  attempt<T>(
+    operation: string,
+    subject: Subject,
+    work: () => Promise<T>,
+    stepOf?: (value: T) => string | undefined,
+  ): Promise<Told<T>>
+}
+
+export function openRecorder(path: string): Recorder {
+  const file = openSync(path, 'a')
+  const write = (line: Line) => writeSync(file, `${JSON.stringify(line)}\n`)
+  let attempts = 0
+  return {
+    async attempt(operation, subject, work, stepOf) {
+      const id = `${process.pid}.${++attempts}`
+      write({ t: 'begin', id, operation, subject, at: sharedNow() })
+      try {
+        const value = await work()
+        const stepId = stepOf?.(value)
+        write({ t: 'end', id, at: sharedNow(), outcome: 'ok', ...(stepId !== undefined && { stepId }) })
+        return { outcome: 'ok', value }
+      } catch (error) {
+        const told = wordFor(error)
+        write({ t: 'end', id, at: sharedNow(), ...told })
+        return told
+      }
+    },
+  }
+}
+
+/** Classifies an error as the router does. A transaction that etcd finds malformed is a bug, not a refusal. */
+function wordFor(error: unknown): { outcome: 'refused' | 'unknown' | 'broken'; code: string } {
+  const said = error instanceof ClusterFailure && error.reason !== 'malformed' ? refusalOf(error) : error
+  if (!isRefusal(said))
+    return { outcome: 'broken', code: said instanceof Error ? (said.stack ?? said.message) : String(said) }
+  return { outcome: said.code === 'OUTCOME_UNKNOWN' ? 'unknown' : 'refused', code: said.code }
+}
+
+/** Reads the attempts that a terminal recorded, across all restarts. */
+export async function readAttempts(path: string, terminalId: string): Promise<Attempt[]> {
+  const text = await readFile(path, 'utf8').catch(() => '')
+  const attempts = new Map<string, Attempt>()
+  for (const line of text.split('\n')) {
+    if (line === '') continue
+    const entry: Line = JSON.parse(line)
+    if (entry.t === 'begin') {
+      const { id, operation, subject, at } = entry
+      attempts.set(id, {
+        id: `${terminalId}.${id}`,
+        terminalId,
+        operation,
+        subject,
+        startedAt: at,
+        endedAt: undefined,
+        outcome: 'unknown',
+        code: undefined,
+        stepId: undefined,
+      })
+      continue
+    }
+    const attempt = attempts.get(entry.id)
+    if (!attempt) continue
+    attempt.endedAt = entry.at
+    attempt.outcome = entry.outcome
+    attempt.code = entry.code
+    attempt.stepId = entry.stepId
+  }
+  return [...attempts.values()]
+}

@@ -1,0 +1,45 @@
+import type { Input } from '#shared/contract/service'
+import { keyspace } from '../../../data/keyspace'
+import type { RefundMethod } from '../../../services/selling/changes'
+import { cash } from '../../testing/terminal'
+import { venue } from '../venue'
+import type { Window } from './window'
+
+type Tender = Input<'selling', 'commit'>['payments'][number]
+
+/** The share of payments, and of refunds, that use a gift card. */
+const giftShare = 0.15
+
+/** Cash, or what a gift card has on it and the rest in cash. Every till takes the same few cards. */
+export async function tendersFor(
+  { terminal, random }: Window,
+  dueMinor: number,
+  share = giftShare,
+): Promise<Tender[]> {
+  if (random.next() >= share) return cash(dueMinor)
+  const code = random.pick(venue.gifts)
+  const kv = await terminal.connection.get(keyspace.gift.key(code)).catch(() => undefined)
+  const amountMinor = Math.min(dueMinor, kv ? keyspace.gift.read(kv).balanceMinor : 0)
+  if (amountMinor === 0) return cash(dueMinor)
+  const rest = dueMinor - amountMinor
+  return [{ method: 'gift', amountMinor, code }, ...(rest > 0 ? cash(rest) : [])]
+}
+
+/** Like `tendersFor` with cards instead of cash: one card, or two that pay half each. */
+export async function cardsFor(window: Window, dueMinor: number): Promise<Tender[]> {
+  const card = (amountMinor: number): Tender => ({ method: 'card', amountMinor })
+  return (await tendersFor(window, dueMinor)).flatMap(tender => {
+    if (tender.method !== 'cash') return [tender]
+    const { amountMinor } = tender
+    const half = Math.floor(amountMinor / 2)
+    return half > 0 && window.random.next() < 0.4
+      ? [card(half), card(amountMinor - half)]
+      : [card(amountMinor)]
+  })
+}
+
+/** Which way money goes back. */
+export function backTo({ random }: Window): RefundMethod {
+  if (random.next() >= giftShare) return { method: 'cash' }
+  return { method: 'gift', code: random.pick(venue.gifts) }
+}

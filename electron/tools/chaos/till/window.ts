@@ -1,0 +1,144 @@
+import { newId } from '#shared/base/ids'
+import type { Order, TicketLine } from '#shared/orders/order'
+import type { Wanted } from '#shared/selling/contract'
+import { slotState } from '#shared/selling/occupancy'
+import { stateOf } from '../../../data/replica'
+import type { Clock } from '../../../platform/clock'
+import type { Random } from '../../../services/demo/venue/random'
+import type { TestTerminal } from '../../testing/terminal'
+import { venue } from '../venue'
+import type { ChaosDoor } from './door'
+import type { Recorder } from './recorder'
+
+/** A basket as the cashier at a window knows it. */
+export interface Held {
+  basketId: string
+  orderId: string
+  lines: readonly TicketLine[]
+}
+
+/** One cashier with one customer after another: what the operations work on. */
+export interface Window {
+  terminal: Pick<
+    TestTerminal,
+    | 'id'
+    | 'seller'
+    | 'connection'
+    | 'replica'
+    | 'selling'
+    | 'drawers'
+    | 'customers'
+    | 'events'
+    | 'moves'
+    | 'waiting'
+    | 'seasons'
+    | 'cancelling'
+  >
+  /** A run with restores has none. */
+  door?: ChaosDoor | undefined
+  /** The terminal's clock, which may be wrong. */
+  clock: Pick<Clock, 'now'>
+  random: Random
+  recorder: Recorder
+  /** The open baskets, as far as this window knows. */
+  held: Held[]
+  /** Operations of unknown outcome: the window resends them or asks for the outcome. */
+  unsettled: { again(): Promise<void>; settle(): Promise<void> }[]
+  /** Orders that were sold here, with the tickets they have left as far as this window was told. */
+  sold: Sold[]
+}
+
+/** An order as the cashier at a window knows it. */
+export interface Sold {
+  order: Order
+  /** The tickets that the order still has. */
+  lines: readonly TicketLine[]
+}
+
+export { manager } from '../../testing/shifts'
+
+export const hasBasket = ({ held }: Window) => held.length > 0
+export const aBasket = ({ held, random }: Window): Held => random.pick(held)
+export function forget(window: Window, basket: Held): void {
+  window.held = window.held.filter(other => other !== basket)
+}
+
+/** How many sales a window remembers. */
+const remembered = 30
+
+/** Remembers an acknowledged sale, so that its tickets can be returned later. */
+export function remember(window: Window, order: Order, lines: readonly TicketLine[] = order.lines): void {
+  const others = window.sold.filter(other => other.order.orderId !== order.orderId)
+  window.sold = [...others, { order, lines }].slice(-remembered)
+}
+
+/** The till's current state, as this terminal's pages see it. */
+export async function tillNow({ selling }: Window['terminal']) {
+  for await (const { value } of selling.till.follow(undefined, undefined)) return value
+  throw new Error('A feed begins with a snapshot')
+}
+
+/** Fresh ids, as a page draws them. */
+export const newIds = () => ({ basketId: newId(), orderId: newId() })
+
+/** Whether this terminal shows the gala on the layout with the pit. */
+export const hasPit = ({ replica }: Window['terminal']) =>
+  replica.state.inventories.get(venue.eventId)?.event?.value.plan?.layoutId === 'pit'
+
+/** How many of the best free seats everybody wants. */
+const wantedByAll = 12
+
+/** One to `most` of the best seats that this terminal shows free: every till wants the same. */
+export function bestSeats({ terminal, random }: Window, most: number): Wanted[] {
+  const { eventId, hall } = venue
+  const area = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)
+  const capacity = area?.area?.value.capacity ?? 0
+  const best: number[] = []
+  for (
+    let slot = hasPit(terminal) ? venue.pitSeats : 0;
+    area && slot < capacity && best.length < wantedByAll;
+    slot++
+  )
+    if (stateOf(area.claims, slot) === slotState.free) best.push(slot)
+  const ticketType = random.pick(hall.ticketTypes)
+  return random
+    .shuffled(best)
+    .slice(0, 1 + random.below(most))
+    .map(slot => ({ pick: 'slot', eventId, areaId: hall.areaId, slot, ticketType, priceType: 'adult' }))
+}
+
+/** Asks for one to `most` adjacent seats of the hall; the engine chooses the best. */
+export function bestTogether({ random }: Window, most: number): Wanted[] {
+  const { eventId, hall } = venue
+  const ticketType = random.pick(hall.ticketTypes)
+  return [{ pick: 'best', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
+}
+
+/** One to `most` standing places of one of the nights that are sold. */
+export function anyPlaces({ terminal, random }: Window, most: number): Wanted[] {
+  const nights = [venue, venue.second, venue.calledOff].filter(({ eventId }) => {
+    const night = terminal.replica.state.inventories.get(eventId)
+    return night?.event?.value.status === 'on-sale'
+  })
+  const { eventId } = random.pick(nights)
+  const { ticketType } = venue.floor
+  return [{ pick: 'any', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
+}
+
+/** Seats, named or not, standing places, or both. */
+export function something(window: Window, most = 3): Wanted[] {
+  const kind = window.random.below(10)
+  const places = kind < 6 ? [] : anyPlaces(window, most)
+  const seats = kind < 2 ? bestTogether(window, most) : kind < 7 ? bestSeats(window, most) : []
+  const wanted = [...seats, ...places]
+  return wanted.length > 0 ? wanted : anyPlaces(window, most)
+}
+
+/** The price of `wanted` according to this terminal's replica; the transaction checks it. */
+export function priceMinor({ terminal }: Window, wanted: readonly Wanted[]): number {
+  return wanted.reduce((sum, want) => {
+    const type = terminal.replica.state.inventories.get(want.eventId)?.ticketTypes.get(want.ticketType)
+    const price = type?.value.prices.find(({ priceType }) => priceType === want.priceType)?.priceMinor ?? 0
+    return sum + price * (want.pick === 'slot' ? 1 : want.count)
+  }, 0)
+}

@@ -1,0 +1,14 @@
+import { type Commands, installedCommands } from '../hosts/cli/run'
+
+/** A checkout has two more commands than an installed package. They serve developers and need the sources. */
+export const checkoutCommands: Commands = {
+  ...installedCommands,
+  bench: {
+    summary: 'measures performance against raw etcd operations',
+    load: async () => (await import('./bench')).benchCommand,
+  },
+  campaign: {
+    summary: 'sells while faults strike, and checks the result',
+    load: async () => (await import('./chaos')).chaosCommand,
+  },
+}

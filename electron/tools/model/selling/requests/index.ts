@@ -1,0 +1,5 @@
+export * from './baskets'
+export * from './orders'
+export type { ModelRequest } from './request'
+export * from './sales'
+export * from './venue'

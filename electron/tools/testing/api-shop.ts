@@ -1,0 +1,47 @@
+import { expect } from 'vitest'
+import type { ApiOrder } from '#shared/api/http/order'
+import { newId } from '#shared/base/ids'
+import type { ApiTill } from './api-tills'
+import { makeKey, newEvent, programAt } from './api-venue'
+import { inDays } from './performances'
+
+/** The card payment for so many of a shop's tickets. */
+export const paid = (count: number) => ({ payments: [{ method: 'card', amountMinor: count * 9_00 }] })
+
+/** A key for selling, with an event of standing places that no other test sells. */
+export async function openShop({ admin, api }: ApiTill, capacity = 30) {
+  const { areas, ticketTypes, ...event } = newEvent('A Talk')
+  // Well before the longest reservation would end.
+  const start = inDays(20)
+  const made = await programAt(api, await makeKey(admin, 'make-events', newId()))('POST /events', {
+    ...event,
+    details: { ...event.details, start },
+    areas: areas.map(area => ({ ...area, capacity })),
+    ticketTypes: ticketTypes.map(type => ({ ...type, perOrder: 100 })),
+  })
+  const eventId: string = made.body.eventId
+  const key = await makeKey(admin, 'sell', newId())
+  const call = programAt(api, key)
+  const tickets = (count: number) => ({
+    tickets: [{ eventId, ticketType: 'entry', priceType: 'adult', count }],
+  })
+  return {
+    key,
+    eventId,
+    start,
+    call,
+    tickets,
+    async order(count: number, more: object = {}): Promise<ApiOrder> {
+      const { status, text, body } = await call('POST /orders', { ...tickets(count), ...more })
+      expect(status, text).toBe(200)
+      return body
+    },
+    /** Resolves when the cancellation has reached every order. */
+    async cancelEvent() {
+      await admin.events.cancel({ eventId })
+      await expect
+        .poll(async () => (await admin.cancelling.concerned({ eventId })).event.cancellation?.done)
+        .toBe(true)
+    },
+  }
+}

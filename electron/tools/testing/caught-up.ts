@@ -1,0 +1,27 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { newId } from '#shared/base/ids'
+import type { Connection } from '../../cluster/etcd/model'
+import { put, remove } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+
+type Follower = { reached(revision: number): Promise<void> }
+
+/** Waits until a replica or a loader has everything that the cluster has acknowledged. */
+export async function caughtUp(connection: Connection, follower: Follower): Promise<void> {
+  const { revision } = await connection.range('', '\0', { limit: 1 })
+  await withHeartbeat(connection, follower.reached(revision))
+}
+
+/**
+ * Stands in for a till's heartbeat while `reached` waits for a revision. That revision may belong to another test's
+ * namespace, in which a lease has run out. The watch never brings it, so this writes a key and removes it again.
+ */
+export async function withHeartbeat(connection: Connection, reached: Promise<void>): Promise<void> {
+  const isReached = reached.then(() => true)
+  while (!(await Promise.race([isReached, delay(3_000, false, { ref: false })]))) {
+    const key = keyspace.step.key(newId())
+    // A test may have cut this connection. Whoever waits learns that from `reached`.
+    for (const op of [put(key, keyspace.step.encode({ terminalId: 'T00', n: 1 })), remove(key)])
+      await connection.txn({ compare: [], success: [op] }).catch(() => {})
+  }
+}

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs'
+import { runCli } from '../../hosts/cli/run'
+import { checkoutCommands } from '../checkout-commands'
+
+/** What a command answered: its status, and the lines of both streams. */
+export interface Answer {
+  status: number
+  out: string[]
+  err: string[]
+}
+
+/** Runs a command in this process, as `npm run cli -- …args` would. */
+export async function answerOf(args: readonly string[], stop = new AbortController()): Promise<Answer> {
+  const out: string[] = []
+  const err: string[] = []
+  const io = { out: (line: string) => void out.push(line), err: (line: string) => void err.push(line) }
+  return { status: await runCli(args, io, stop.signal, checkoutCommands), out, err }
+}
+
+export const manual = () =>
+  readFileSync(new URL('../../../docs/reference/command-line.md', import.meta.url), 'utf8')
+
+/** The outermost keys of the JSON line that the manual promises for a command. */
+export function documentedKeys(command: string): string[] {
+  const [, line = ''] = new RegExp(`^\\| \`${command}\` \\| \`\\{(.*?)\\}\``, 'm').exec(manual()) ?? []
+  return line.replace(/:(\[[^\]]*\]|\{[^}]*\})/g, '').match(/\w+/g) ?? []
+}

@@ -1,0 +1,183 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
+import { newId } from '#shared/base/ids'
+import type { Topology } from '#shared/computers/topology'
+import type { TerminalClient } from '#shared/contract/index'
+import { readAccess } from '../../../cluster/data-folder'
+import { byItself } from '../../../cluster/node-agent/at-boot'
+import { readRecord } from '../../../cluster/node-agent/record'
+import { inBuild } from '../built'
+import { cash, seats, standing } from '../terminal'
+import { smallVenue } from '../venue'
+import { openWindow } from '../window'
+import type { Plug } from './network'
+import { until } from './until'
+
+export const admin = { username: 'ines', password: 'a long password' }
+
+/** A computer with a name, a disk and a cable of its own, which runs the built application without a screen. */
+export class Computer {
+  /** The orders that its till has confirmed. */
+  readonly sold: string[] = []
+  /** The release that is installed. */
+  script = inBuild('main', 'command.js')
+  #running: { child: ChildProcess; url: string; page?: Promise<TerminalClient> | undefined } | undefined
+
+  constructor(
+    readonly name: string,
+    readonly dataDir: string,
+    readonly plug: Plug,
+  ) {}
+
+  get isOn(): boolean {
+    return this.#running !== undefined
+  }
+
+  #spawn = (words: string[]) => this.#run(this.script, ...words, '--data-dir', this.dataDir)
+
+  #run(...words: string[]) {
+    const named = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', this.name]
+    return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words])
+  }
+
+  /** @returns its `--json` line. @throws what it has said, unless it exits with 0 */
+  async command<Line>(...words: string[]): Promise<Line> {
+    const child = this.#spawn([...words, '--json'])
+    const [out, said, [code]] = await Promise.all([
+      text(child.stdout),
+      text(child.stderr),
+      once(child, 'exit'),
+    ])
+    if (code !== 0)
+      throw new Error(`${this.name}: ${words[0]} exits with ${code}. ${said}${out.slice(-2_000)}`)
+    return JSON.parse(out.trim().split('\n').at(-1) ?? '')
+  }
+
+  async invite(...flags: string[]): Promise<string> {
+    return (await this.command<{ code: string }>('invite', ...flags)).code
+  }
+
+  async switchOn(...flags: string[]): Promise<void> {
+    this.plug.mend()
+    const child = this.#spawn(['--headless', ...flags])
+    const said = text(child.stderr)
+    const { value } = await createInterface({ input: child.stdout })[Symbol.asyncIterator]().next()
+    if (!value) throw new Error(`${this.name} does not start. ${await said}`)
+    this.#running = { child, url: JSON.parse(value).url }
+  }
+
+  async shutDown(): Promise<void> {
+    const child = this.#running?.child
+    this.#running = undefined
+    if (child?.kill('SIGTERM')) await once(child, 'exit')
+    this.cutPower()
+  }
+
+  cutPower(): void {
+    this.#running = undefined
+    this.plug.cut()
+    this.plug.killAll()
+  }
+
+  /** Its page, which connects again when the till has restarted. */
+  async page(): Promise<TerminalClient> {
+    const running = this.#running
+    if (!running) throw new Error(`${this.name} is off.`)
+    const forget = () => {
+      running.page = undefined
+    }
+    running.page ??= this.plug
+      .connect(new URL(running.url).port)
+      .then(async socket => (await openWindow(running.url, socket.once('close', forget))).terminal)
+    running.page.catch(forget)
+    return running.page
+  }
+
+  async asAdmin<T>(act: (page: TerminalClient) => Promise<T>): Promise<T> {
+    const page = await this.page()
+    return act(page).catch(async (error: { code?: string }) => {
+      if (error.code !== 'NOT_SIGNED_IN') throw error
+      await page.session.signIn(admin)
+      return act(page)
+    })
+  }
+
+  /** What its screens are told about the house. */
+  async topology(): Promise<Topology> {
+    for await (const topology of await (await this.page()).standstill.topology()) return topology
+    throw new Error('The feed has ended.')
+  }
+
+  sees(what: string, isSo: (topology: Topology) => unknown): Promise<Topology> {
+    return until(`${this.name} sees ${what}`, async () => {
+      const topology = await this.topology()
+      if (!isSo(topology)) throw new Error(JSON.stringify(topology).replace(/"[\da-f]{64}"/g, '…'))
+      return topology
+    })
+  }
+
+  async id(): Promise<string> {
+    return (await this.topology()).computers.find(({ isThis }) => isThis)?.id ?? ''
+  }
+
+  /** Begins the sale of a standing place, or of this seat. @returns one try, which is repeated as a page repeats it */
+  beginSale(seat?: number): () => Promise<string> {
+    const expectedMinor = smallVenue[seat === undefined ? 'floor' : 'hall'].adultMinor
+    const sale = {
+      wanted: seat === undefined ? standing(1) : seats(seat),
+      expectedMinor,
+      payments: cash(expectedMinor),
+    }
+    let orderId = newId()
+    return async () => {
+      await this.asAdmin(page => page.selling.sellAtOnce({ ...sale, orderId })).catch(error => {
+        if (error.code === 'ORDER_ABANDONED') orderId = newId()
+        throw error
+      })
+      this.sold.push(orderId)
+      return orderId
+    }
+  }
+
+  sell = (seat?: number): Promise<string> => until(`${this.name} sells`, this.beginSale(seat))
+
+  /** As *Make room* does, for which a test would need gigabytes. */
+  async restartNodeOf(other: Computer): Promise<void> {
+    const script = join(import.meta.dirname, 'restart-node.ts')
+    const child = this.#run('--import', 'tsx', script, this.dataDir, await other.id())
+    const [said, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])
+    if (code !== 0) throw new Error(said)
+  }
+
+  async inNodeAgentsFolder(name: string): Promise<string> {
+    return join(this.dataDir, (await readAccess(this.dataDir))?.keeper ?? '', name)
+  }
+
+  /** The generation, as its disk has it. */
+  async generation() {
+    return (await readRecord(await this.inNodeAgentsFolder('')))?.roll.generation
+  }
+
+  /** Starts what the system starts before anybody logs in. */
+  async boot(): Promise<void> {
+    this.plug.mend()
+    const { keeper = '' } = (await readAccess(this.dataDir)) ?? {}
+    this.#run(inBuild('main', 'keeper.js'), this.dataDir, keeper, byItself)
+  }
+
+  async wipeNode(): Promise<void> {
+    await rm(await this.inNodeAgentsFolder('etcd'), { recursive: true })
+  }
+
+  /** Makes a computer that is off believe that it has been off for this long. */
+  async stayOffFor(hours: number): Promise<void> {
+    const path = await this.inNodeAgentsFolder('house.json')
+    const record = JSON.parse(await readFile(path, 'utf8'))
+    record.lastRun.at -= hours * 3_600_000
+    await writeFile(path, JSON.stringify(record))
+  }
+}

@@ -1,0 +1,57 @@
+import { newId } from '#shared/base/ids'
+import { closingKey } from '../../../data/keyspace'
+import { systemClock } from '../../../platform/clock'
+import { createSigning } from '../../../services/signing/service'
+import type { TestCluster } from '../cluster'
+import { quietLog } from '../log'
+import { closeShift, manager, openShift } from '../shifts'
+import { cash, seats, startTerminal } from '../terminal'
+import { openSmallVenue, smallVenue } from '../venue'
+import { everything, type Stored } from './business'
+
+const { adultMinor } = smallVenue.hall
+
+/**
+ * A small house with two closed shifts and an open one. The till's audit records are: 1 opens shift 1, 2 sells, 3 drops
+ * cash, 4 counts, 5 closes; 6 switches the signing device on; 7 to 9 open, count and close shift 3; 10 opens shift 4,
+ * 11 sells, which is not signed yet. Shift 2 is the safe's.
+ */
+export interface DrawerBusiness extends Stored {
+  /** The keys of the two Z reports, of the drop, of the last order, and of the second Z report's signature. */
+  z1: string
+  z2: string
+  drop: string
+  order: string
+  signature: string
+}
+
+export async function openDrawerBusiness(cluster: TestCluster): Promise<DrawerBusiness> {
+  const namespace = cluster.freshNamespace()
+  const connection = cluster.connection(namespace)
+  await openSmallVenue(connection)
+  // The clock stands still, so that no business day ends meanwhile.
+  const now = Date.now()
+  const clock = { ...systemClock, now: () => now }
+  await using till = await startTerminal(cluster, { namespace, clock, version: '0.9.0' })
+  const sell = async (slot: number) => {
+    const sale = { orderId: newId(), wanted: seats(slot), expectedMinor: adultMinor }
+    await till.selling.sellAtOnce(till.seller, { ...sale, payments: cash(adultMinor) })
+    return `order:${sale.orderId}`
+  }
+
+  const first = await openShift(till, 1, 100_00)
+  await sell(0)
+  const drop = { kind: 'drop', amountMinor: 20_00, currency: 'EUR', reason: 'Too full' } as const
+  await till.drawers.move(manager, { operationId: newId(), shift: first, ...drop })
+  await closeShift(till, first, { EUR: 80_00 + adultMinor })
+  const signing = await createSigning({ ...till, terminalId: till.id, clock, log: quietLog })
+  await signing.setDevice(manager, { operationId: newId(), device: 'stand-in' })
+  const second = await openShift(till, 1, 100_00)
+  await closeShift(till, second, { EUR: 100_00 })
+  await signing.signatureOf(till.id, 'Z000002')
+  await openShift(till, 1, 100_00)
+  const order = await sell(1)
+
+  const keys = { z1: closingKey(first), z2: closingKey(second), drop: `movement:${first.day}:0000000002` }
+  return { kvs: await everything(connection), ...keys, order, signature: 'signature:T01:Z000002' }
+}

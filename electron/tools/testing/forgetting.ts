@@ -1,0 +1,15 @@
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import { packed, put, removePrefix } from '../../cluster/etcd/txn'
+
+/**
+ * Simulates a cluster whose nodes come back with older data.
+ * @returns a function that undoes every write to these keys since this call, and removes the keys on a lease
+ */
+export async function forgetfulFromNow(keys: Connection): Promise<() => Promise<void>> {
+  const kept: KeyValue[] = []
+  for await (const { kvs } of keys.pages('')) kept.push(...kvs.filter(({ leaseId }) => leaseId === undefined))
+  return async () => {
+    await keys.txn({ compare: [], success: [removePrefix('')] })
+    await keys.txn(packed({ compare: [], success: kept.map(({ key, value }) => put(key, value)) }))
+  }
+}

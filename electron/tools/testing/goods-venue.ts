@@ -1,0 +1,60 @@
+import { newId } from '#shared/base/ids'
+import type { Article } from '#shared/codes/goods-contract'
+import type { TerminalClient } from '#shared/contract/index'
+import type { Section } from '#shared/drawers/report'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Order } from '#shared/orders/order'
+import { put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { type DrawerTill, openShift, startDrawerVenue } from './drawer-venue'
+import { newSale, seats } from './terminal'
+
+export const programme: Article = {
+  articleId: 'programme',
+  name: 'Programme',
+  priceMinor: 4_50,
+  currency: 'EUR',
+  tax: { name: 'VAT 19 %', basisPoints: 1_900 },
+}
+
+export const aProgramme = {
+  kind: 'article',
+  articleId: programme.articleId,
+  priceMinor: programme.priceMinor,
+} as const
+export const aGift = (code: string, priceMinor: number) => ({ kind: 'gift', code, priceMinor }) as const
+
+/** The ids of a new step on an order. */
+export const stepOn = ({ orderId }: Pick<Order, 'orderId'>) => ({ orderId, operationId: newId() })
+
+type GoodsVenue = Awaited<ReturnType<typeof startDrawerVenue>> &
+  Omit<DrawerTill, 'app'> & {
+    shift: ShiftMark
+    /** The figures so far of a shift; by default, of the first. */
+    figures(shift?: ShiftMark): Promise<Section | undefined>
+  }
+
+/** A house that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */
+export async function startGoodsVenue({ isRaised = true } = {}): Promise<GoodsVenue> {
+  const venue = await startDrawerVenue({ isRaised })
+  const { selling } = keyspace.config
+  const tax = { name: 'VAT 7 %', basisPoints: 700 }
+  await venue.keys.txn({
+    compare: [],
+    success: [put(selling.key(), selling.encode({ holdTtlMs: 60_000, tax }))],
+  })
+  const { manager, cashier } = await venue.start()
+  await manager.codes.setArticle({ operationId: newId(), article: programme })
+  // The till shows this shift only after everything that was written before it.
+  const shift = await openShift(manager, 1, 100_00)
+  const figures = async (of = shift) =>
+    (await manager.drawers.interim({ operationId: newId(), shift: of })).report.sections[0]
+  return { ...venue, manager, cashier, shift, figures }
+}
+
+/** Holds seats at 40.00 each. */
+export async function holdSeats(page: TerminalClient, ...slots: number[]) {
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(...slots) })
+  return sale
+}

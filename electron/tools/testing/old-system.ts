@@ -1,0 +1,172 @@
+import { seededRandom } from '../../services/demo/venue/random'
+
+/** One row of the list. In row 0, its tickets stand. */
+interface Booking {
+  event: string
+  row: number
+  seats: number[]
+  count: number
+  price: number
+  codes: string[]
+  /** Its tickets have one barcode. */
+  isParty: boolean
+  isCancelled?: boolean
+}
+
+interface Order {
+  number: string
+  name: string
+  isPaid: boolean
+  bookings: Booking[]
+}
+
+const standing = { event: 'A Recital', row: 0, seats: [] }
+const events = ['gala', 'next-1', standing.event]
+const [rows, seatsInRow] = [3, 6]
+const surnames = 'Abel Brandt Carter Dunn Eder Falk Gill Hahn Ives Jung'.split(' ')
+const headings = 'Order,Name,Event,Section,Row,Seats,Qty,Price each,Barcodes,Status'
+
+const placesOf = ({ event, row, seats }: Booking) => seats.map(seat => `${event} ${row} ${seat}`)
+const whereIs = ({ event, row }: Booking) => [event, row ? 'Stalls' : 'Floor', row || '']
+const validOf = ({ bookings }: Order) => bookings.filter(own => !own.isCancelled)
+const stateOf = ({ isPaid }: Order) => (isPaid ? 'paid' : 'unpaid')
+
+/** Another ticketing system that goes on selling and changing its orders at random, for up to four files. */
+export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
+  const { below, pick } = seededRandom('old system', seed)
+  const hasNumbers = below(4) > 0 || needsNumbers
+  const codeKinds = pick([['none'], ['each'], ['party'], ['none', 'each', 'party']] as const)
+  const orders: Order[] = []
+  let lastCode = 770_000
+  const nextCode = () => String(++lastCode)
+  /** The seats of the last file. Only a new order gets one that another has left, so that no two orders swap. */
+  let listed: string[] = []
+
+  function place(booking: Booking, event: string, isNew = false): void {
+    const others = orders.flatMap(validOf).filter(own => own !== booking)
+    const taken = [
+      ...others.flatMap(placesOf),
+      ...(isNew ? [] : listed.filter(own => !placesOf(booking).includes(own))),
+    ]
+    const tried = Array.from({ length: event === standing.event ? 0 : 30 }, () => {
+      const first = 1 + below(seatsInRow + 1 - booking.count)
+      return {
+        event,
+        row: 1 + below(rows),
+        seats: Array.from({ length: booking.count }, (_, n) => first + n),
+      }
+    })
+    Object.assign(
+      booking,
+      tried.find(own => !placesOf({ ...booking, ...own }).some(one => taken.includes(one))) ?? standing,
+    )
+  }
+
+  function book(order: Order, isNew: boolean): void {
+    const count = 1 + below(3)
+    const codes = Array.from({ length: { none: 0, each: count, party: 1 }[pick(codeKinds)] }, nextCode)
+    const booking = { ...standing, count, price: pick([10, 15, 20]), codes, isParty: codes.length < count }
+    place(booking, (!hasNumbers && order.bookings[0]?.event) || pick(events), isNew)
+    order.bookings.push(booking)
+  }
+
+  function sell(): void {
+    const n = orders.length
+    const order = {
+      number: hasNumbers ? `K${n}` : '',
+      name: `Ida ${surnames[n]}`,
+      isPaid: below(4) > 0,
+      bookings: [],
+    }
+    orders.push(order)
+    for (let left = 1 + Number(below(3) === 0); left > 0; left--) book(order, true)
+  }
+
+  function lessen(booking: Booking): void {
+    if (booking.count === 1) return
+    const gone = below(booking.count)
+    if (!booking.isParty) booking.codes.splice(gone, 1)
+    booking.seats = booking.seats.toSpliced(gone, 1)
+    booking.count--
+  }
+
+  const changes: ((booking: Booking, order: Order) => unknown)[] = [
+    booking => place(booking, booking.event),
+    booking => hasNumbers && place(booking, pick(events)),
+    booking => booking.price++,
+    booking => Object.assign(booking, { codes: booking.codes.map(nextCode) }),
+    lessen,
+    (_, order) => Object.assign(order, { isPaid: true }),
+    (_, order) => book(order, false),
+    (booking, order) =>
+      hasNumbers && validOf(order).length > 1 && order.bookings.splice(order.bookings.indexOf(booking), 1),
+  ]
+
+  const rowOf = (order: Order, booking: Booking) =>
+    [
+      order.number,
+      order.name,
+      ...whereIs(booking),
+      booking.seats.join(' '),
+      booking.count,
+      booking.price,
+      booking.codes.join('|'),
+      booking.isCancelled ? 'cancelled' : stateOf(order),
+    ].join()
+
+  const ticketsOf = (order: Order, booking: Booking) =>
+    Array.from({ length: booking.count }, (_, n) =>
+      [
+        order.name,
+        ...whereIs(booking),
+        booking.seats[n] ?? '',
+        booking.price.toFixed(2),
+        stateOf(order),
+      ].join(' '),
+    )
+
+  return {
+    /** Changes some orders, sells some more, and lists them all. */
+    nextFile(): string[] {
+      listed = orders.flatMap(validOf).flatMap(placesOf)
+      for (const order of orders) {
+        if (validOf(order).length > 0 && below(6) === 0) pick(validOf(order)).isCancelled = true
+        for (let left = below(3); left > 0 && validOf(order).length > 0; left--)
+          pick(changes)(pick(validOf(order)), order)
+      }
+      for (let left = orders.length > 0 ? 2 : 4; left > 0; left--) sell()
+      return [headings, ...orders.flatMap(order => order.bookings.map(own => rowOf(order, own)))]
+    },
+    /** Takes some tickets back, sells some more, and lists only that: the first with a minus. */
+    nextDay(day: string): string[] {
+      const back = orders.flatMap(order => {
+        if (validOf(order).length === 0 || below(2) === 0) return []
+        const booking = pick(validOf(order))
+        const count = 1 + below(booking.count)
+        const gone = {
+          ...booking,
+          count: -count,
+          seats: booking.seats.splice(0, count),
+          codes: booking.isParty ? booking.codes : booking.codes.splice(0, count),
+        }
+        booking.count -= count
+        booking.isCancelled = booking.count === 0
+        return rowOf(order, gone)
+      })
+      const had = orders.length
+      for (let left = had > 0 ? 2 : 4; left > 0; left--) sell()
+      const sold = orders.slice(had).flatMap(order => order.bookings.map(own => rowOf(order, own)))
+      return [`${headings},Transaction date`, ...[...back, ...sold].map(row => `${row},${day}`)]
+    },
+    /** Its valid tickets and barcodes, sorted. */
+    valid: () => ({
+      tickets: orders.flatMap(order => validOf(order).flatMap(own => ticketsOf(order, own))).sort(),
+      codes: orders
+        .flatMap(validOf)
+        .flatMap(own =>
+          own.isParty ? own.codes.flatMap(code => Array<string>(own.count).fill(code)) : own.codes,
+        )
+        .sort(),
+    }),
+  }
+}

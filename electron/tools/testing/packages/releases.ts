@@ -1,0 +1,32 @@
+import { execFile } from 'node:child_process'
+import { mkdir, readdir, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
+import { version } from '../../../../package.json'
+import { sha256Of } from '../../../platform/files/sha256'
+import { programName } from '../../../platform/installation'
+import { type Release, releaseFileName } from '../../../platform/installation/release'
+import { buildTarget } from '../../../platform/os'
+import { makeTarball } from '../../packaging/linux'
+
+const run = promisify(execFile)
+
+/** Fills `folder` with links to the files of a package, whose command then calls itself `newer`. */
+export async function linkAsVersion(installed: string, folder: string, newer: string): Promise<void> {
+  await mkdir(folder, { recursive: true })
+  await run('cp', ['-al', ...(await readdir(installed)), folder], { cwd: installed })
+  const cwd = join(folder, 'out/main')
+  const scripts = (await readdir(cwd, { recursive: true })).filter(path => path.endsWith('.js'))
+  await run('sed', ['-i', `s/"${version}"/"${newer}"/`, ...scripts], { cwd })
+}
+
+/** Offers a laid-out package as an update, beside its folder. It is not compressed. @returns where a till must look */
+export async function offer(folder: string, offered: string): Promise<string> {
+  const source = dirname(folder)
+  const name = `${programName}.tar`
+  await makeTarball(folder, join(source, name), [])
+  const sha256 = await sha256Of(join(source, name))
+  const release: Release = { version: offered, archives: { [buildTarget]: { name, sha256 } } }
+  await writeFile(join(source, releaseFileName), JSON.stringify(release))
+  return source
+}

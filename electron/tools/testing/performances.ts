@@ -1,0 +1,50 @@
+import { newId } from '#shared/base/ids'
+import type { NewPrice } from '#shared/events/make-events'
+import type { Wanted } from '#shared/selling/contract'
+import type { NewEvent } from '../../services/events/making'
+
+const loadedAt = Date.now()
+
+/** The instant so many days ahead. It is the same at each call. */
+export const inDays = (days: number): string => new Date(loadedAt + days * 86_400_000).toISOString()
+
+export const adultPrice: NewPrice = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
+
+/** A ticket type for zone `a` of a `gridPlan`. */
+export const frontTicket = (prices = [adultPrice]): NewEvent['ticketTypes'][number] => ({
+  type: 'front',
+  name: 'Front',
+  note: '',
+  perOrder: null,
+  sells: { by: 'zones', zones: ['a'] },
+  prices,
+})
+
+/** What `events.create` takes for a performance that sells `frontTicket`. Give it its plan in `change`. */
+export const newPerformance = (eventId: string, change: Partial<NewEvent>, start = inDays(1)): NewEvent => ({
+  operationId: newId(),
+  eventId,
+  slug: 'hamlet',
+  status: 'on-sale',
+  details: {
+    name: 'Hamlet',
+    presenter: '',
+    type: 'Theatre',
+    location: 'Main stage',
+    description: '',
+    start,
+    end: null,
+    doors: null,
+    salesFrom: null,
+    salesUntil: null,
+    currency: 'EUR',
+  },
+  areas: [],
+  ticketTypes: [frontTicket()],
+  ...change,
+})
+
+/** One seat of the first section of such a performance, for an adult. */
+export const seatOf = (eventId: string, slot: number): Wanted[] => [
+  { pick: 'slot', eventId, areaId: 's1', slot, ticketType: 'front', priceType: 'adult' },
+]

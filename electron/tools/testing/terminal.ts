@@ -1,0 +1,148 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { newId } from '#shared/base/ids'
+import type { Wanted } from '#shared/selling/contract'
+import { floors, type TrainingServices } from '../../application/capabilities'
+import { createReplica } from '../../data/replica'
+import { type Clock, systemClock } from '../../platform/clock'
+import { leftOrdersCapability } from '../../services/audience'
+import { cardsCapability } from '../../services/cards'
+import { paperCapability } from '../../services/paper'
+import { pickUpsCapability } from '../../services/pick-ups'
+import type { Approved } from '../../services/selling/seller'
+import { createAuditLog } from '../../terminal/audit-log'
+import { impatient } from '../../terminal/patience'
+import { Running } from '../../terminal/running'
+import { startCapabilities } from '../../terminal/start'
+import { caughtUp, withHeartbeat } from './caught-up'
+import type { TestCluster } from './cluster'
+import { quietLog } from './log'
+import { smallVenue } from './venue'
+
+/** Printer and card terminal need an enrolled till. Their tests start the whole application (`app.ts`). */
+const withDevices: unknown[] = [paperCapability, cardsCapability, leftOrdersCapability, pickUpsCapability]
+const withoutDevices = floors.map(floor =>
+  floor.filter(one => !withDevices.includes(one)),
+) as unknown as typeof floors
+
+export interface TestTerminal
+  extends Omit<TrainingServices, 'paper' | 'cardTerminal' | 'leftOrders' | 'pickUps' | 'routes'>,
+    AsyncDisposable {
+  readonly id: string
+  /** A manager, who approves their own steps. */
+  readonly seller: Approved
+  /** Where it keeps its journal; a terminal started there again is the same one. */
+  readonly dataDir: string
+  /** Ends abruptly: nothing is flushed, announced or released. */
+  crash(): void
+  /** Waits until the replica has everything that the cluster has acknowledged. */
+  caughtUp(): Promise<void>
+}
+
+export interface TestTerminalOptions {
+  id?: string
+  namespace: string
+  /** Replaces the cluster's endpoints, for example with a fault proxy. */
+  endpoints?: string[]
+  dataDir?: string
+  holdTtlMs?: number
+  clock?: Clock
+  /** How many orders a move to another plan takes in one transaction. */
+  ordersAtOnce?: number
+  /** The release that its audit records name. Without one, the audit does not compare its orders with their postings. */
+  version?: string
+}
+
+/** A terminal without screens: the capabilities of a training, started as the application does. */
+export async function startTerminal(
+  cluster: Pick<TestCluster, 'connection'>,
+  options: TestTerminalOptions,
+): Promise<TestTerminal> {
+  const { id = 'T01', namespace, endpoints, holdTtlMs = 60_000, clock = systemClock, version } = options
+  const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-terminal-')))
+  const connection = cluster.connection(namespace, { seed: id, ...(endpoints && { endpoints }) })
+  const replica = createReplica({ connection, log: quietLog, now: () => clock.now() })
+  const reached = replica.reached.bind(replica)
+  replica.reached = revision => withHeartbeat(connection, reached(revision))
+  const auditLog = createAuditLog({ connection, terminalId: id, clock, ...(version && { version }) })
+  const running = new Running()
+  const ending = new AbortController()
+  await replica.ready
+  const terminal = await startCapabilities(withoutDevices, 'training', {
+    connection,
+    replica,
+    terminalId: id,
+    clock,
+    auditLog,
+    log: quietLog,
+    ownDir: dataDir,
+    running,
+    signal: ending.signal,
+    patience: impatient,
+    holdTtlMs,
+    ordersAtOnce: options.ordersAtOnce,
+  })
+  let crashed = false
+  return {
+    ...terminal,
+    id,
+    dataDir,
+    seller: { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` },
+    crash() {
+      crashed = true
+      for (const backgroundJob of terminal.backgroundJobs) void backgroundJob.close()
+      void terminal.drawers.stop()
+      terminal.customers.close()
+      replica.close()
+      connection.close()
+    },
+    caughtUp: () => caughtUp(connection, { reached }),
+    async [Symbol.asyncDispose]() {
+      ending.abort()
+      await running.close().catch((error: unknown) => {
+        if (!crashed) throw error
+      })
+      replica.close()
+      connection.close()
+      if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
+    },
+  }
+}
+
+/** Seats of the small house, for an adult. */
+export const seats = (...slots: number[]): Wanted[] =>
+  slots.map(slot => {
+    const { areaId, ticketType } = smallVenue.hall
+    return { pick: 'slot', eventId: smallVenue.eventId, areaId, slot, ticketType, priceType: 'adult' }
+  })
+
+/** Any `count` places on the small house's floor. */
+export const standing = (count: number): Wanted[] => [
+  {
+    pick: 'any',
+    eventId: smallVenue.eventId,
+    count,
+    ticketType: smallVenue.floor.ticketType,
+    priceType: 'adult',
+  },
+]
+
+/** Splits a wish for many standing places into holds of a hundred, which is the most that one hold takes. */
+export const inHundreds = (count: number): Wanted[][] =>
+  Array.from({ length: Math.ceil(count / 100) }, (_, n) => standing(Math.min(100, count - 100 * n)))
+
+/** A cash payment; exact unless `tenderedMinor` is given. */
+export const cash = (amountMinor: number, tenderedMinor = amountMinor) => [
+  { method: 'cash' as const, amountMinor, tenderedMinor },
+]
+
+/** Fresh ids, as a page draws them when a sale begins. */
+export const newSale = () => ({ basketId: newId(), orderId: newId() })
+
+/** A basket with these seats. */
+export const held = async (till: TestTerminal, ...slots: number[]) => {
+  const sale = newSale()
+  const basket = await till.selling.hold(till.seller, { ...sale, wanted: seats(...slots) })
+  return { ...sale, basket }
+}

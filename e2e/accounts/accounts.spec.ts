@@ -28,7 +28,7 @@ test(
     await close()
 
     const email = 'vera@example.test'
-    const visitor = { Name: 'Mira Okafor', 'E-mail address': email, Password: 'a long evening' }
+    const visitor = { Name: 'Mira Okafor', 'Email address': email, Password: 'a long evening' }
     const read = new Set<string | undefined>()
     async function nextCode() {
       const unread = async () => (await server.received(email)).find(({ subject }) => !read.has(subject))
@@ -44,7 +44,7 @@ test(
     await phone.open('Declan Roche')
     await phone.touch('Join the waiting list')
     await phone.send('New here?', visitor)
-    await expect(phone.heading).toHaveText('Check your e-mail')
+    await expect(phone.heading).toHaveText('Check your email')
     await page.reload()
     await phone.send('Confirm your address', { Code: await nextCode() })
     await phone.touch('Join the waiting list')
@@ -64,7 +64,7 @@ test(
     await phone.send('Set your password', { Code: await nextCode(), 'New password': 'another evening' })
 
     for (const key of ['Sign out', 'Sign in', 'Forgot your password?']) await phone.touch(key)
-    await phone.send('Forgot your password?', { 'E-mail address': email })
+    await phone.send('Forgot your password?', { 'Email address': email })
     await phone.send('Set your password', { Code: await nextCode(), 'New password': 'a third evening' })
     await phone.choose('Profile')
     await phone.send('Change password', { Current: 'a third evening', New: visitor.Password })

@@ -25,7 +25,7 @@ test.beforeAll('an open page says that its till is gone, and goes on when it is 
     [standing]: ({ description }) => ({ description: `${description}\n${strange}`, visitorsCancel: true }),
   })
   await till.stop()
-  await expect(window.page.getByRole('alert')).toContainText('For the staff: N1 at T01')
+  await expect(window.page.getByRole('alert')).toContainText('Staff reference: N1 at T01')
   till = await start()
   await expect(window.page.getByRole('alert')).toBeEmpty({ timeout: 60_000 })
   await expect(window.button('Collect')).toBeVisible()
@@ -184,7 +184,7 @@ test(
     const field = window.page.getByRole('textbox', { name: 'Code' })
     await field.fill('T02')
     await scan(window.page, 'T02-000999-K7QXM2AB', { end: '' })
-    await expect(window.page.getByRole('alert')).toContainText('We found no such order.')
+    await expect(window.page.getByRole('alert')).toContainText('We could not find that order.')
     await expect(field).toHaveValue('T02')
   },
 )
@@ -195,7 +195,7 @@ test(
   async () => {
     const window = await visit({ width: 1080, height: 1920 })
     const { page } = window
-    const account = { 'E-mail address': 'zoe@example.org', Password: 'a long evening' }
+    const account = { 'Email address': 'zoe@example.org', Password: 'a long evening' }
     await window.open(standing)
     await window.touch('Favourite')
     await window.send('New here?', { Name: strange, ...account })
@@ -213,7 +213,7 @@ test(
     await expectUsable(window)
     await window.touch('Cancel reservation')
     await window.button('Yes, cancel').press('Enter')
-    await expect(page.getByRole('article')).toContainText('The reservation is cancelled.')
+    await expect(page.getByRole('article')).toContainText('Your reservation has been cancelled.')
     await window.choose('Favourites')
     await expect(window.cards).toHaveText([new RegExp(standing)])
     await window.choose('Notifications')
@@ -223,8 +223,8 @@ test(
     await expect(window.heading).toHaveText('Zoë Ward')
     await window.choose('Your data')
     await expect(page.getByText('The counter prints everything that we have stored')).toBeVisible()
-    await window.send('Erase your account', { Password: account.Password })
-    await expect(page.getByRole('alert')).toContainText('Your account is erased.')
+    await window.send('Delete your account', { Password: account.Password })
+    await expect(page.getByRole('alert')).toContainText('Your account has been deleted.')
   },
 )
 

@@ -47,7 +47,7 @@ test(
     await phone.touch('Sign in')
     await phone.send('New here?', {
       Name: 'Mira',
-      'E-mail address': 'mira@example.org',
+      'Email address': 'mira@example.org',
       Password: 'a long evening',
     })
     await expect(phone.heading).toHaveText('Mira')

@@ -29,7 +29,7 @@ test('an admin backs up, restores, and what was sold since comes back by itself'
 
   await openBackups()
   await page.getByRole('button', { name: /^Restore the backup of/ }).click()
-  await expect(page.getByText('All of it comes back by itself')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Everything will be recovered automatically')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByRole('row', { name: /^Orders 1 €[\d.]+ all$/ })).toBeVisible()
   await expect(page.getByText('A restore does not undo what staff did')).toBeVisible()
   await expectAccessible(page)

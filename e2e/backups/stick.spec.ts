@@ -24,7 +24,7 @@ test(
         [burnt.dataDir, 'is on this computer’s own disk'],
         [stick, 'Eject the stick'],
       ] as const) {
-        await office.getByLabel('Path of the stick').fill(path)
+        await office.getByLabel('USB drive path').fill(path)
         await office.keyboard.press('Enter')
         await expect(office.getByText(answer)).toBeVisible(patiently)
       }
@@ -47,13 +47,13 @@ test(
         [key.replaceAll('-', ' '), whole, 'Backup of “The Weighhouse”'],
       ] as const) {
         writeFileSync(file, bytes)
-        await page.getByLabel('Key of your sticks').fill(typed)
+        await page.getByLabel('Encryption key').fill(typed)
         await page.keyboard.press('Enter')
         await expect(page.getByText(answer)).toBeVisible(patiently)
       }
       await page.getByLabel('Type “restore” to confirm').fill('restore')
       await page.keyboard.press('Enter')
-      await expect(page.getByRole('button', { name: 'Show what is left to do' })).toBeVisible(patiently)
+      await expect(page.getByRole('button', { name: 'Show remaining tasks' })).toBeVisible(patiently)
     } finally {
       rmSync(stick, { recursive: true })
     }

@@ -52,10 +52,10 @@ test(
       const number = await counter.orderNumber()
       await page.keyboard.press('Control+z')
       await expect(page.getByRole('status', { name: `Undo ${number}?` })).toBeVisible()
-      await expect(counter.basket).toContainText('The till returns €16.00 to the card')
+      await expect(counter.basket).toContainText('The till refunds €16.00 to the card')
       device.plan('cancels')
       await page.keyboard.press('Enter')
-      await expect(page.getByText('It was aborted.')).toBeVisible()
+      await expect(page.getByText('The transaction was cancelled.')).toBeVisible()
       await page.keyboard.press('Shift+F10')
       await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
       await expect(office.getByText(`€16.00 is back on the card for ${number}`)).toBeVisible()
@@ -74,8 +74,8 @@ test(
         const answers = await asked
         await loseBaskets(till)
         answers('approves')
-        await expect(counter.tender).toContainText('Try the exchange again, or give the money back.')
-        await counter.tender.getByRole('button', { name: 'Give back…' }).click()
+        await expect(counter.tender).toContainText('Try the exchange again, or refund the payment.')
+        await counter.tender.getByRole('button', { name: 'Refund…' }).click()
         await expect(page.getByText('has not gone back to the card')).toBeVisible()
         await page.keyboard.press('Shift+F10')
         await expect.poll(() => device.books.made().at(3)).toMatch(/^reversal/)
@@ -83,11 +83,11 @@ test(
       })
 
       await cards.getByRole('button', { name: 'End of day' }).click()
-      await cards.getByRole('button', { name: 'Close the day' }).click()
-      await expect(cards).toContainText('This till has the same sum.')
+      await cards.getByRole('button', { name: 'Run end of day' }).click()
+      await expect(cards).toContainText('This matches the till’s total.')
     } finally {
       // The other specs of this worker share the till.
-      await settings.askCards('The card terminal on the counter')
+      await settings.askCards('Standalone card terminal')
       await office.close()
     }
   },

@@ -21,14 +21,14 @@ test(
 
     await page.getByRole('link', { name: 'Maintenance' }).click()
     await page.getByRole('button', { name: 'Fail it now…' }).click()
-    await page.getByRole('button', { name: 'Fail it now' }).click()
+    await page.getByRole('button', { name: 'Start drill' }).click()
     await page.getByRole('link', { name: 'Counter' }).click()
     await page.getByRole('link', { name: /^node-\d does not answer\. You can keep selling\.$/ }).click()
     await expect(page.getByRole('article').filter({ hasText: 'silent' })).toHaveCount(1)
     await expect(page.getByRole('heading', { name: 'Can we sell?' }).locator('..')).toContainText('Yes')
 
     await page.getByRole('link', { name: 'Maintenance' }).click()
-    const over = page.getByRole('status').filter({ hasText: 'The drill is over' })
+    const over = page.getByRole('status').filter({ hasText: 'The drill is complete' })
     await expect(over).toContainText(/The longest time without a confirmed write was [\d.]+.m?s\./, {
       timeout: 40_000,
     })
@@ -57,7 +57,7 @@ test(
     await counter.empty()
     await expect(warning).toBeHidden()
     await page.getByRole('button', { name: 'Defragment', exact: true }).click()
-    await expect(page.getByRole('status').filter({ hasText: 'All nodes are defragmented' })).toBeVisible()
+    await expect(page.getByRole('status').filter({ hasText: 'All nodes have been defragmented' })).toBeVisible()
     await page.close()
   },
 )
@@ -70,7 +70,7 @@ test(
     const hanging = nodes.slice(0, 2)
     for (const pid of hanging) process.kill(pid, 'SIGSTOP')
     const page = await till.openWindow()
-    await expect(page.getByText('Selling is stopped: the house’s data cannot be reached')).toBeVisible()
+    await expect(page.getByText('Sales have stopped: the venue’s data cannot be reached')).toBeVisible()
     await new SignInPage(page).signInAs('admin')
     await expect(page.getByText('Selling is stopped: only 1 of 3 nodes answers')).toBeVisible()
     await page.getByRole('link', { name: 'Cluster' }).click()
@@ -78,7 +78,7 @@ test(
     await expect(answer).toContainText('No')
     await expectAccessible(page)
 
-    const toDo = page.getByRole('region', { name: 'To do now' })
+    const toDo = page.getByRole('region', { name: 'Action needed' })
     await expect(toDo).toContainText(/node-\d and node-\d do not answer/)
     await toDo.getByRole('button', { name: /^Start node-\d again$/ }).click()
     await expect(answer).toContainText('Yes')
@@ -94,10 +94,10 @@ test('a proof says in plain words that all is well, and names the place that is 
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()
-  await page.getByRole('link', { name: 'Proof' }).click()
+  await page.getByRole('link', { name: 'Integrity check' }).click()
   const prove = page.getByRole('button', { name: 'Check now' })
   await prove.click()
-  await expect(page.getByText('Everything is in order')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText(/places are taken, each with one owner/)).toBeVisible()
   await expect(page.getByText('1 till shows exactly what the cluster has')).toBeVisible()
 
@@ -119,9 +119,9 @@ test('a proof says in plain words that all is well, and names the place that is 
   await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   const finding = page.getByRole('listitem').filter({ hasText: 'The last check found 1 error' })
   await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
-  await finding.getByRole('link', { name: 'Proof' }).click()
+  await finding.getByRole('link', { name: 'Integrity check' }).click()
   await prove.click()
-  await expect(page.getByText('Everything is in order')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
   await page.getByRole('link', { name: 'Health' }).click()
   await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
   await expect(finding).toBeHidden()
@@ -143,7 +143,7 @@ test('a manager asks whether the doors can open, and reads what to do first', as
 
   await keys.txn({ compare: [], success: [{ op: 'delete', key: 'order:half' }] })
   await answer.getByRole('button', { name: 'Check again' }).click()
-  await expect(answer).toContainText('Everything that is stored can be read')
+  await expect(answer).toContainText('All stored data is readable')
   keys.close()
   await page.close()
 })

@@ -39,10 +39,10 @@ test(
     const other = isOpen ? new CounterPage(old) : await openCounter(again, 'manager')
 
     for (const counter of [fresh, other]) {
-      const told = counter.basket.getByRole('alert', { name: 'Not sold: the till stopped' })
+      const told = counter.basket.getByRole('alert', { name: 'Not sold: the till was interrupted' })
       await expect(told).toContainText('2 tickets · The Big Céilí')
       await expect(told).toContainText('Give back €30.00')
-      await expect(counter.basket).toContainText('Nothing chosen yet')
+      await expect(counter.basket).toContainText('The basket is empty')
     }
     await expectAccessible(fresh.page)
     await other.basket.getByRole('button', { name: 'Given back' }).click()

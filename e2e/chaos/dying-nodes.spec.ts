@@ -38,7 +38,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   for (const pid of frozen) process.kill(pid, 'SIGSTOP')
   const banner = page
     .getByRole('alert')
-    .filter({ hasText: 'Selling is stopped: the house’s data cannot be reached' })
+    .filter({ hasText: 'Sales have stopped: the venue’s data cannot be reached' })
   await expect(banner).toBeVisible()
   await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\./)
 

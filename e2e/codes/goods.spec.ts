@@ -41,7 +41,7 @@ test(
       await page.getByLabel('Choose Gift card').check()
       await press('Alt+r')
       await button(/^Give back €50.00 in cash/).click()
-      await expect(page.getByText('Give back €50.00 from the drawer.')).toBeVisible()
+      await expect(page.getByText('Give the customer €50.00 from the drawer.')).toBeVisible()
     })
 
     await test.step('a programme alone has a receipt', async () => {
@@ -56,10 +56,10 @@ test(
       await go('/counter')
       await counter.openEvent('Night Freight')
       await press('F1', 'Alt+a', '1', 'Control+ArrowDown', 'A', 'Enter', 'Control+ArrowUp')
-      await button('Recall the basket of A').click()
+      await button('Recall the basket for A').click()
       await counter.expectTotal('€20.50')
       await press('Control+Enter')
-      await page.getByLabel('Who will collect it').fill('Ms Adeyemi')
+      await page.getByLabel('Name for collection').fill('Ms Adeyemi')
       await press('Enter')
       await expect(counter.lastSale).toContainText('not paid yet')
       await press('Alt+c')

@@ -62,20 +62,20 @@ test(
     const soldAtOffice = await sellOne(office)
     await open(page, 'Cluster')
     const officeTile = page.getByRole('listitem', { name: 'Office' })
-    const story = (at: Page) => at.getByRole('region', { name: 'The newest first' })
+    const story = (at: Page) => at.getByRole('region', { name: 'Events, newest first' })
     const ownTile = page.getByRole('listitem').filter({ hasText: '· this one' })
 
     await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
       await expect(page.getByText(/^Office is the main computer/)).toBeVisible(patiently)
-      await expect(officeTile).toContainText('Its node leads')
+      await expect(officeTile).toContainText('Leader')
       await page.getByRole('button', { name: 'Advanced' }).click()
       await expect(page.locator('body')).not.toContainText('does not know its address')
       await ownTile.getByRole('button').click()
-      await page.getByRole('button', { name: 'Practise a failure' }).click()
+      await page.getByRole('button', { name: 'Run a failure drill' }).click()
       await expectAccessible(page)
       await page.getByRole('button', { name: 'Stop it now' }).click()
       await expect(page.getByText(/the longest pause in selling was/)).toBeVisible(patiently)
-      await expect(ownTile).toContainText('Has everything')
+      await expect(ownTile).toContainText('In sync')
       await expect(page.getByRole('button', { name: /2 of 2 computers$/ })).toBeVisible()
       await open(office, 'Cluster')
       await open(office, 'Health')
@@ -90,13 +90,13 @@ test(
       await expect(office.getByText(/^Row \w+, seat/).first()).toBeVisible()
       await cutPower(main)
       await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
-      await expect(officeTile).toContainText('Does not answer')
-      await expect(story(page)).toContainText('Office does not answer')
+      await expect(officeTile).toContainText('Unreachable')
+      await expect(story(page)).toContainText('Office is unreachable')
       await expect(page.locator('body')).not.toContainText(/is safe|UNAVAILABLE/)
     })
 
     await test.step('only a manager takes over', async () => {
-      await page.getByRole('button', { name: 'Office is broken or gone…' }).click()
+      await page.getByRole('button', { name: 'Office is broken or missing…' }).click()
       await expect(page.getByText('This computer’s address is 127.0.0.1.')).toBeVisible()
       const unlock = async (username: string, password: string) => {
         await page.getByLabel('Username').fill(username)
@@ -104,11 +104,11 @@ test(
         await page.keyboard.press('Enter')
       }
       await unlock('nora', demoPassword.cashier)
-      await expect(page.getByText('No manager or admin has this username and password.')).toBeVisible()
+      await expect(page.getByText('This username and password do not match a manager or admin account.')).toBeVisible()
       await unlock('aoife', demoPassword.manager)
-      await page.getByRole('button', { name: 'Office is off: go on here' }).click()
+      await page.getByRole('button', { name: 'Office is off – fail over' }).click()
       await expect(page.getByText(/^Switch on Office\./)).toHaveCount(0)
-      await expect(ownTile).toContainText('Its node leads', patiently)
+      await expect(ownTile).toContainText('Leader', patiently)
       await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
       await expect(story(page)).toContainText(/Aoife .* took over at T/)
       await expect(page.getByRole('button', { name: /1 of 2 computers\./ })).toBeVisible()
@@ -116,8 +116,8 @@ test(
 
     await test.step('the dead computer is shut out in one step', async () => {
       await officeTile.getByRole('button').click()
-      await page.getByRole('button', { name: 'This computer was stolen' }).click()
-      await page.getByRole('button', { name: 'Shut it out' }).click()
+      await page.getByRole('button', { name: 'Report as stolen' }).click()
+      await page.getByRole('button', { name: 'Revoke access' }).click()
       await expect(page.getByText('Office is shut out.')).toBeVisible()
       await expect(story(page)).toContainText('An admin shut Office out')
       await expect(story(page)).not.toContainText(/(joined|left) the cluster/)
@@ -132,7 +132,7 @@ test(
     await test.step('the dead till’s customer pays for the same basket here', async () => {
       await page.keyboard.press('Control+ArrowUp')
       await expect(
-        page.getByRole('button', { name: 'Recall the basket of Office: Fergal Dunne' }),
+        page.getByRole('button', { name: 'Recall the basket for Office: Fergal Dunne' }),
       ).toBeFocused(patiently)
       await page.keyboard.press('Enter')
       await expect(page.getByText(/^Row \w+, seat/).first()).toBeVisible()

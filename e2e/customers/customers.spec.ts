@@ -15,7 +15,7 @@ test(
     const { keyboard } = page
     const title = page.getByRole('heading', { level: 1 })
     await page.getByRole('link', { name: 'Customers' }).click()
-    await page.getByLabel('Name, e-mail or telephone').fill('Ottilie <b>Brückner')
+    await page.getByLabel('Name, email or phone').fill('Ottilie <b>Brückner')
     await keyboard.press('Alt+n')
     await page.getByLabel('Language').selectOption('de')
     await page.getByLabel('Telephone').fill('030 5550199')
@@ -44,7 +44,7 @@ test(
 
     await test.step('a merge brings her order to another record, and one key undoes it', async () => {
       await page.getByRole('link', { name: 'Customers' }).click()
-      await page.getByLabel('Name, e-mail or telephone').fill('Ottilie Brückner')
+      await page.getByLabel('Name, email or phone').fill('Ottilie Brückner')
       await keyboard.press('Alt+n')
       await page.getByRole('button', { name: 'Save as new' }).click()
       await expect(page.getByText('Possible duplicates')).toBeVisible()
@@ -79,7 +79,7 @@ test(
       await office.getByRole('button', { name: 'Erase…' }).click()
       await expect(office.getByRole('region', { name: 'Kept for bookkeeping' })).toContainText(number)
       await office.keyboard.press('Alt+y')
-      await expect(office.getByText('The customer is erased.')).toBeVisible()
+      await expect(office.getByText('The customer has been erased.')).toBeVisible()
       await expectAccessible(office)
     })
     await order.click()
@@ -93,7 +93,7 @@ test(
       await keyboard.insertText('Ottilie')
       await counter.basket.getByRole('option', { name: 'Ottilie Brückner' }).click()
       await counter.tender.getByRole('button', { name: 'Reserve' }).click()
-      await expect(page.getByLabel('Who will collect it')).toHaveAttribute('placeholder', 'Ottilie Brückner')
+      await expect(page.getByLabel('Name for collection')).toHaveAttribute('placeholder', 'Ottilie Brückner')
       await counter.tender.getByRole('button', { name: 'Reserve until' }).click()
       await expect(counter.lastSale).toContainText('Reserved until')
     })

@@ -38,7 +38,7 @@ test(
 test('the demonstration house is one press away on an empty cluster', async ({ startTill }) => {
   const till = await startTill({ nodes: 1 })
   const page = await till.openWindow()
-  await page.getByRole('button', { name: 'Load the demonstration house' }).click({ timeout: 60_000 })
+  await page.getByRole('button', { name: 'Load demo venue' }).click({ timeout: 60_000 })
   await new SignInPage(page).signInAs('cashier')
   await expect(page.getByRole('option').first()).toBeVisible()
 })

@@ -17,7 +17,7 @@ test(
       .click()
     await page.getByRole('menuitem', { name: 'End the demo' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'End the demo' }).click()
-    await expect(page.getByText('Set up your house').first()).toBeVisible(patiently)
+    await expect(page.getByText('Set up your venue').first()).toBeVisible(patiently)
     expect(await readdir(till.dataDir)).toContainEqual(expect.stringMatching(/^house-until-/))
   },
 )

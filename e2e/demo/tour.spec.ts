@@ -19,7 +19,7 @@ test(
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
     const counter = new CounterPage(page)
-    const bar = page.getByRole('region', { name: 'Demonstration' })
+    const bar = page.getByRole('region', { name: 'Demo' })
     const secondCashier = bar.getByRole('switch', { name: 'Second cashier' })
     const heading = page.getByRole('heading', { level: 1 })
 
@@ -82,7 +82,7 @@ test(
       await bar.getByRole('button', { name: 'Hide this bar' }).click()
       await expect(bar).toBeHidden()
       await page.getByRole('button', { name: 'appearance and sign-out' }).click()
-      await page.getByRole('menuitem', { name: 'Show the demonstration’s bar' }).click()
+      await page.getByRole('menuitem', { name: 'Show the demo bar' }).click()
       await expect(secondCashier).not.toBeChecked()
       await new SignInPage(page).signOut()
       await page.getByRole('button', { name: /^See revenue.*Sign in as Aoife Sexton/ }).click()

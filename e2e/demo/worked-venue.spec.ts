@@ -15,7 +15,7 @@ test(
     await expect(page.getByRole('button', { name: 'All tills' })).toHaveAttribute('aria-pressed', 'true')
     await orders.list.getByRole('row').filter({ hasText: 'Sold' }).getByRole('link').first().click()
 
-    const hint = orders.acts.getByText('In the demonstration, the PIN is 1234.')
+    const hint = orders.acts.getByText('In the demo, the PIN is 1234.')
     const supervisors = orders.acts.getByLabel('Supervisor').getByRole('option')
     await page
       .getByRole('checkbox', { name: /^Choose / })

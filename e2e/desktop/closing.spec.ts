@@ -62,7 +62,7 @@ test(
     const [back] = await Promise.all([app.waitForEvent('window'), chooseInMenu(app, 'New window')])
     await new SignInPage(back).signInAs('cashier')
     await back.getByRole('button', { name: /Ctrl ↑/ }).click()
-    await expect(back.getByRole('button', { name: 'Recall the basket of From a closed window' })).toHaveCount(
+    await expect(back.getByRole('button', { name: 'Recall the basket for From a closed window' })).toHaveCount(
       2,
     )
     expect(await (await windowOf(app, back))(window => window.getBounds())).toEqual(place)
@@ -75,7 +75,7 @@ test(
     await expect(back.getByRole('alertdialog')).toContainText('A card payment still waits for your answer')
     await back.getByRole('button', { name: 'Keep it open' }).click()
     await expect(back.getByRole('alertdialog')).toBeHidden()
-    await quit(back, 'Stop every till')
+    await quit(back, 'Stop all tills')
     expect(await exit).toBe(0)
     expect(await readRunning(till.dataDir)).toBeUndefined()
   },
@@ -155,7 +155,7 @@ test(
     const dialogs = await systemDialogs(appOf(page))
     const notes = page.getByLabel('Notes')
     await page.getByRole('link', { name: 'Customers' }).click()
-    await page.getByLabel('Name, e-mail or telephone').fill('Ragnhild Tveit')
+    await page.getByLabel('Name, email or phone').fill('Ragnhild Tveit')
     await page.keyboard.press('Alt+n')
     await page.getByLabel('Telephone').fill('030 5550177')
     await page.keyboard.press('Enter')
@@ -170,7 +170,7 @@ test(
 
     // A form that keeps no draft asks too, while it is in view.
     await page.evaluate('location.hash = "/customers"')
-    await page.getByLabel('Name, e-mail or telephone').fill('')
+    await page.getByLabel('Name, email or phone').fill('')
     await page.keyboard.press('Alt+n')
     await page.getByLabel('Telephone', { exact: true }).pressSequentially('030', { delay: 120 })
     await closeWindow(page)
@@ -192,7 +192,7 @@ test(
     const dialogs = await systemDialogs(appOf(page))
     const exit = exitOf(appOf(page))
     await page.evaluate('location.hash = "/manage/halls"')
-    const name = page.getByRole('textbox', { name: 'Name of the hall' })
+    const name = page.getByRole('textbox', { name: 'Hall name' })
     const newHall = page.getByRole('button', { name: 'New hall' })
     await expect(name.or(newHall).first()).toBeVisible()
     if (!(await name.isVisible())) await newHall.click()
@@ -219,7 +219,7 @@ test(
     )
     expect(await exit).toBe(0)
     await later.evaluate(plan => location.assign(plan), plan)
-    await expect(later.getByText('Your unsaved changes are back.')).toBeVisible()
+    await expect(later.getByText('Your unsaved changes have been restored.')).toBeVisible()
     await expect(later.getByText('21 places. Nothing is wrong.')).toBeVisible()
     await later.keyboard.press('Alt+t')
     await expect(later.locator('textarea')).toHaveValue('Stalls:\nA-C 1-7')

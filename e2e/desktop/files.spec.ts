@@ -96,7 +96,7 @@ test(
       await dialogs.answer(/^Save /, join(folder, 'unplugged', 'maura.json'))
       await dialogs.answer(
         /json was not saved\. Nothing can be written to .*unplugged\.$/,
-        'Choose another place…',
+        'Choose another location…',
       )
       await dialogs.answer(/^Save /, join(folder, 'Μάουρα.json'))
       await expect(page.getByText(`Μάουρα.json is saved in ${folder}.`)).toBeVisible()
@@ -132,9 +132,9 @@ test(
     await test.step('no program for documents or folders', async () => {
       await inMain(app, (_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
       await download('application/pdf', 'shown', 'tickets.pdf')
-      await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save it…')
+      await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save…')
       await dialogs.answer(/tickets\.pdf$/)
-      await dialogs.answer(/only one original/, 'Save it…')
+      await dialogs.answer(/only one original/, 'Save…')
       await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))
       await expect.poll(content('tickets.pdf')).toBe('%PDF-')
       await chooseInMenu(app, 'Open data folder')

@@ -87,7 +87,7 @@ test(
     const [first, ...others] = (await partiesAt(till, eventId)).reverse()
     await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
     await expect(page.getByText(/of \d+ came/)).toBeVisible()
-    await page.getByPlaceholder('No question').last().fill('Proof?')
+    await page.getByPlaceholder('No check').last().fill('Proof?')
     await page.keyboard.press('F8')
     await expect
       .poll(async () => (await allUnder(line.keys, keyspace.doorQuestion.prefix())).map(({ value }) => value))
@@ -124,7 +124,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await scan(page, code, { computer: 'german', end: '\r\n' })
   await shows(page, 'In')
   await scan(page, code.slice(0, 60))
-  await shows(page, 'Code not known')
+  await shows(page, 'Unknown code')
   await scan(page, code)
   await expect(lightOf(page)).toContainText(/Already in.*Used at 2\d:\d\d/)
   await press('F2')
@@ -173,10 +173,10 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
 })
 
 test('Tonight chooses a card by its title, and keeps its day', async ({ counter: { page } }) => {
-  const tonight = page.getByRole('link', { name: 'Tonight' })
+  const tonight = page.getByRole('link', { name: 'Front of house' })
   const day = page.getByRole('heading', { level: 1, name: /\d/ })
   await tonight.click()
-  await expect(page.getByRole('heading', { level: 1, name: 'Tonight' })).toBeVisible()
+  await expect(page.getByRole('heading', { level: 1, name: 'Front of house' })).toBeVisible()
   await page.keyboard.press('Alt+PageDown')
   const chosen = await day.innerText()
   await page.getByRole('link', { name: /^Sold/ }).first().click()

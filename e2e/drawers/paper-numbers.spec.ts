@@ -29,7 +29,7 @@ test(
     await expect(page.getByRole('button', { name: 'Tell an admin' })).toBeVisible()
 
     await page.keyboard.press('Alt+s')
-    const form = page.getByRole('form', { name: 'Last numbers on paper' })
+    const form = page.getByRole('form', { name: 'Last printed numbers' })
     const [z, shift] = [form.getByLabel('Z report'), form.getByLabel('Shift')]
     await expect(z).toBeFocused()
     const [lostZ, lostShift] = [Number(await z.inputValue()) + 1, Number(await shift.inputValue()) + 1]
@@ -64,11 +64,11 @@ test(
     await expect(missing).toContainText('Foyer (T09) has not reported', { timeout: 60_000 })
     await expect(missing).not.toContainText('in cash belongs')
     await open('Cluster', 'Backups')
-    await office.getByRole('button', { name: 'It will not come back' }).click()
+    await office.getByRole('button', { name: 'Stop waiting' }).click()
     await office.keyboard.press('Alt+y')
-    await open('Proof')
+    await open('Integrity check')
     await office.getByRole('button', { name: 'Check now' }).click()
-    await expect(missing).toContainText('In order, apart from the gaps of a restore', { timeout: 60_000 })
+    await expect(missing).toContainText('No problems found, apart from gaps left by a restore', { timeout: 60_000 })
     await expect(missing).not.toContainText('in cash belongs')
   },
 )

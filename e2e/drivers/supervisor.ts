@@ -8,10 +8,10 @@ import type { Till } from './till'
 export async function setPin(till: Till, pin: string): Promise<void> {
   const { page } = await openCounter(till, 'manager')
   await new ManagePage(page).open('Your PIN')
-  await page.getByLabel('Your present password').fill(demoPassword.manager)
+  await page.getByLabel('Current password').fill(demoPassword.manager)
   await page.getByLabel('PIN', { exact: true }).fill(pin)
-  await page.getByLabel('Repeat the PIN').fill(pin)
-  await page.getByRole('button', { name: 'Set the PIN' }).click()
-  await expect(page.getByText('The new PIN works at every till.')).toBeVisible()
+  await page.getByLabel('Confirm PIN').fill(pin)
+  await page.getByRole('button', { name: 'Set PIN' }).click()
+  await expect(page.getByText('Your new PIN now works at every till.')).toBeVisible()
   await page.close()
 }

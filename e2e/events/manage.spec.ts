@@ -52,12 +52,12 @@ test(
     })
 
     await test.step('an area is not made smaller than what is taken of it', async () => {
-      await manage.page.getByLabel('Places in area 1').fill('1')
+      await manage.page.getByLabel('Capacity of area 1').fill('1')
       await manage.save()
-      await expect(manage.page.getByText('2 are taken: it cannot be fewer.')).toBeVisible()
-      await expect(manage.page.getByLabel('Places in area 1')).toBeFocused()
+      await expect(manage.page.getByText('The capacity cannot be lower than the 2 already in use.')).toBeVisible()
+      await expect(manage.page.getByLabel('Capacity of area 1')).toBeFocused()
       await manage.changes.getByRole('button', { name: 'Discard' }).click()
-      await expect(manage.page.getByLabel('Places in area 1')).toHaveValue('120')
+      await expect(manage.page.getByLabel('Capacity of area 1')).toHaveValue('120')
     })
 
     await test.step('cancelling says before what follows from it', async () => {
@@ -65,7 +65,7 @@ test(
       await manage.page.getByRole('button', { name: 'Cancel the performance…' }).click()
       await expect(manage.page.getByText('2 tickets end, and €27.50 goes back')).toBeVisible()
       await manage.page.keyboard.press('Alt+y')
-      await expect(manage.page.getByText('Cancelled. All tickets are taken back.')).toBeVisible()
+      await expect(manage.page.getByText('Cancelled. All tickets have been returned.')).toBeVisible()
     })
     await end(manage.page)
   },
@@ -82,7 +82,7 @@ test(
 
     await manage.openEvent('The Salt Road')
     const sale = manage.page.getByRole('region', { name: 'Sale' })
-    await sale.getByRole('button', { name: 'Close the sale' }).click()
+    await sale.getByRole('button', { name: 'Close sales' }).click()
     await expect(sale.getByText('closed', { exact: true })).toBeVisible()
 
     await counter.page.keyboard.press('Enter')
@@ -91,7 +91,7 @@ test(
     await expect(counter.page.getByRole('main')).toContainText(/closed/)
     await expect(counter.basket.getByRole('timer')).toBeHidden()
 
-    await sale.getByRole('button', { name: 'Open the sale' }).click()
+    await sale.getByRole('button', { name: 'Open sales' }).click()
     await expect(sale.getByText('on sale', { exact: true })).toBeVisible()
     await end(manage.page)
   },
@@ -105,7 +105,7 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await manage.page.getByRole('textbox', { name: 'Percentage off' }).fill('150')
   await manage.page.getByLabel('Name', { exact: true }).fill('Friends of the house')
   await manage.page.getByRole('button', { name: 'Create voucher' }).click()
-  await expect(manage.page.getByText('From 0.01 to 100.')).toBeVisible()
+  await expect(manage.page.getByText('Enter a percentage from 0.01 to 100, with up to two decimal places.')).toBeVisible()
   await manage.page.getByRole('textbox', { name: 'Percentage off' }).fill('25')
   await manage.page.getByLabel('Number of uses').fill('1')
   await manage.open('Gift cards')
@@ -135,7 +135,7 @@ test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter
   await manage.open('Money')
   const card = manage.page.getByRole('region', { name: 'Booking fee' })
   await card.getByLabel('Charge a fee on every ticket').check()
-  await card.getByLabel('Name of the fee').fill('Service')
+  await card.getByLabel('Fee name').fill('Service')
   await card.getByLabel('Fee per ticket').fill('-1')
   await manage.changes.getByRole('button', { name: 'Save' }).click()
   await expect(card.getByText('Type an amount above zero', { exact: false })).toBeVisible()
@@ -152,8 +152,8 @@ test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter
   await manage.changes.getByRole('button', { name: 'Save' }).click()
   await expect(manage.changes.getByText('Saved.')).toBeVisible()
   await manage.open('House')
-  await expect(manage.page.getByRole('region', { name: 'The house' })).toContainText(
-    'An admin can change these.',
+  await expect(manage.page.getByRole('region', { name: 'Venue details' })).toContainText(
+    'Only an admin can change these settings.',
   )
   await end(manage.page)
 })
@@ -163,11 +163,11 @@ test('a form that cannot be right says why at its field, and nothing is made', a
   const { page } = manage
   await manage.fillNewEvent({ name: 'Past Tense', start: inDays(-2, '20:00'), adult: '-5', child: '9' })
   await manage.putOnSale()
-  await expect(page.getByText('This time has passed.')).toBeVisible()
-  await expect(page.getByText('Must not be below zero.')).toBeVisible()
+  await expect(page.getByText('This time is in the past.')).toBeVisible()
+  await expect(page.getByText('The price cannot be negative.')).toBeVisible()
   await expect(page.getByLabel('Starts', { exact: true })).toBeFocused()
   await page.getByLabel('Name', { exact: true }).fill('n'.repeat(10_000))
-  await expect(page.getByText('10,000 characters are too many: use at most 160.')).toBeVisible()
+  await expect(page.getByText('This is 10,000 characters long. The limit is 160.')).toBeVisible()
   await page.getByLabel('Name', { exact: true }).fill('Past Tense')
   await page.getByLabel('Starts', { exact: true }).fill(inDays(3, '20:00'))
   await manage.price('Adult').fill('0')
@@ -178,7 +178,7 @@ test('a form that cannot be right says why at its field, and nothing is made', a
   await expect(page.getByRole('link', { name: 'Past Tense' })).toBeHidden()
   await page.getByRole('button', { name: 'Drafts' }).click()
   await page.getByRole('link', { name: 'Past Tense' }).click()
-  await page.getByRole('button', { name: 'Remove the event' }).click()
+  await page.getByRole('button', { name: 'Remove event' }).click()
   await page.getByRole('button', { name: 'Remove it' }).click()
   await page.getByRole('button', { name: 'Drafts' }).click()
   await expect(page.getByText('There are no drafts.')).toBeVisible()
@@ -227,7 +227,7 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await first.save()
   await expect(first.changes.getByText('Saved.')).toBeVisible()
 
-  await expect(second.changes.getByText('Somebody else has just changed this event.')).toBeVisible()
+  await expect(second.changes.getByText('Someone else has just changed this event.')).toBeVisible()
   await second.save()
   await expect(second.changes.getByRole('alert')).toContainText('Somebody else changed')
   await second.changes.getByRole('button', { name: 'Discard' }).click()
@@ -252,16 +252,16 @@ test(
     const manage = await manager(till)
     await manage.open('Your PIN')
     await manage.page.getByLabel('PIN', { exact: true }).fill('47')
-    await manage.page.getByRole('button', { name: 'Set the PIN' }).click()
-    await expect(manage.page.getByText('Type four to eight digits.', { exact: true })).toBeVisible()
+    await manage.page.getByRole('button', { name: 'Set PIN' }).click()
+    await expect(manage.page.getByText('Enter four to eight digits.', { exact: true })).toBeVisible()
     await manage.page.getByLabel('PIN', { exact: true }).fill('4711')
-    await manage.page.getByLabel('Repeat the PIN').fill('4711')
-    await manage.page.getByLabel('Your present password').fill('somebody else’s')
-    await manage.page.getByRole('button', { name: 'Set the PIN' }).click()
-    await expect(manage.page.getByText('This is not your present password.')).toBeVisible()
-    await manage.page.getByLabel('Your present password').fill(demoPassword.manager)
+    await manage.page.getByLabel('Confirm PIN').fill('4711')
+    await manage.page.getByLabel('Current password').fill('somebody else’s')
+    await manage.page.getByRole('button', { name: 'Set PIN' }).click()
+    await expect(manage.page.getByText('Your current password is incorrect.')).toBeVisible()
+    await manage.page.getByLabel('Current password').fill(demoPassword.manager)
     await manage.page.keyboard.press('Enter')
-    await expect(manage.page.getByText('The new PIN works at every till.')).toBeVisible()
+    await expect(manage.page.getByText('Your new PIN now works at every till.')).toBeVisible()
     await end(manage.page)
 
     const page = await till.openWindow()
@@ -270,10 +270,10 @@ test(
     await page.getByRole('button', { name: 'Aoife Sexton' }).click()
     await page.getByLabel('New PIN').fill('12 34')
     await page.keyboard.press('Enter')
-    await expect(page.getByText('Type four to eight digits.')).toBeVisible()
+    await expect(page.getByText('Enter four to eight digits.')).toBeVisible()
     await page.getByLabel('New PIN').fill('123456')
     await page.keyboard.press('Enter')
-    await expect(page.getByText('Saved. It already applies at every till.')).toBeVisible()
+    await expect(page.getByText('Saved. The change now applies at every till.')).toBeVisible()
     await end(page)
   },
 )

@@ -41,7 +41,7 @@ const [[line], browser] = await Promise.all([once(createInterface(till.stdout), 
 try {
   const page = atHandSpeed(await browser.newPage({ locale: 'en-GB' }))
   await page.goto(JSON.parse(line).url)
-  await page.getByRole('button', { name: 'Load the demonstration house' }).click()
+  await page.getByRole('button', { name: 'Load demo venue' }).click()
   reached('first screen')
   await new SignInPage(page).signInAs('cashier')
   const counter = new CounterPage(page)

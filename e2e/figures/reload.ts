@@ -10,7 +10,7 @@ import { SignInPage } from '../pages/sign-in-page'
 const edits = [
   ['renderer/features/selling/event/event-head.tsx', '</h1>'],
   ['renderer/app/top-bar.tsx', '{commonText.product}'],
-  ['shared/languages/en/selling/screen.ts', 'Nothing chosen yet'],
+  ['shared/languages/en/selling/screen.ts', 'The basket is empty'],
 ] as const
 
 const dev = spawn(process.execPath, ['resources/start/dev.mjs'], { stdio: ['ignore', 'pipe', 'inherit'] })

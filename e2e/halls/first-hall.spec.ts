@@ -13,7 +13,7 @@ A 22 curved
 B-C 24 curved`
 
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
-const lines = (page: Page) => field(page, 'The hall, line by line')
+const lines = (page: Page) => field(page, 'Description of the hall')
 
 test(
   'a new house types its 314 places and its studio, puts both on sale, and sells',
@@ -31,13 +31,13 @@ test(
 
     async function publishHall(name: string, typed: string, places: number) {
       await keys.click(page.getByRole('link', { name: 'Halls', exact: true }))
-      await expect(field(page, 'Name of the hall')).toBeFocused()
+      await expect(field(page, 'Hall name')).toBeFocused()
       await keys.press(...name, 'Enter')
       await lines(page).fill(typed)
       await expect(page.getByText(`${places} places. Nothing is wrong.`)).toBeVisible()
       await keys.press('Control+Enter')
       await keys.click(page.getByRole('button', { name: 'Publish' }))
-      await expect(page.getByText('Version 1 is published.')).toBeVisible()
+      await expect(page.getByText('Version 1 has been published.')).toBeVisible()
     }
 
     async function putOnSale(name: string, prices: string[]) {
@@ -47,7 +47,7 @@ test(
       await field(page, 'Starts').fill('tomorrow 19:30')
       for (const [n, price] of prices.entries()) await field(page, 'Adult').nth(n).fill(price)
       await page.getByRole('button', { name: 'Create and put on sale' }).click()
-      await expect(page.getByRole('button', { name: 'Close the sale' })).toBeVisible()
+      await expect(page.getByRole('button', { name: 'Close sales' })).toBeVisible()
     }
 
     await publishHall('Main stage', mainStage, 314)
@@ -93,12 +93,12 @@ test(
     await new SignInPage(second).signInAs('admin')
     await first.getByRole('link', { name: 'Manage' }).click()
     await first.getByRole('link', { name: 'Halls' }).click()
-    await field(first, 'Name of the hall').fill(`Loft ${test.info().retry}`)
+    await field(first, 'Hall name').fill(`Loft ${test.info().retry}`)
     await first.keyboard.press('Enter')
     await lines(first).fill('A-B 1-5\nB-A 3')
     await first.keyboard.press('Control+Enter')
     await expect(first.getByText('Line 2: the rows B–A do not follow each other.')).toBeVisible()
-    await expect(first.getByText('10 places. 1 line is not fully read.')).toBeVisible()
+    await expect(first.getByText('10 places. 1 line is not fully understood.')).toBeVisible()
     await expect(first.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
     await lines(first).fill('A-B 1-5')
     await first.keyboard.press('Control+Enter')

@@ -25,7 +25,7 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await editor.find('A-B')
     await editor.press('z')
     await editor.enter('standard')
-    await expect(panel).toContainText('This name is taken.')
+    await expect(panel).toContainText('This name is already in use.')
     await editor.press('Control+a')
     await editor.enter('<b>Front</b>')
     await editor.press('Home h')
@@ -40,7 +40,7 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
   await test.step('a dragged seat lands where it is dropped, and a rectangle selects', async () => {
     const [from, to] = [await editor.spotOf('16'), await editor.spotOf('14')]
     await editor.drag(from, to)
-    await expect(problem).toContainText('2 seats stand on top of each other')
+    await expect(problem).toContainText('2 seats overlap')
     await editor.press('Control+z')
     await expect(problem).toHaveText('80 places. Nothing is wrong.')
     await editor.drag({ x: from.x + 150, y: from.y - 5 }, { x: to.x - 5, y: to.y + 5 })
@@ -71,6 +71,6 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await expect(heading).toHaveText('Picture for tracing')
     await expect(page.locator('svg image')).toBeVisible()
     await editor.press('Control+Enter')
-    await expect(page.getByText('Version 1 is published.')).toBeVisible()
+    await expect(page.getByText('Version 1 has been published.')).toBeVisible()
   })
 })

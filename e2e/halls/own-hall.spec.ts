@@ -48,12 +48,12 @@ test(
         .getByRole('button', { name: /^Remove/ })
         .first()
         .click()
-      await expect(basket).toContainText('Nothing chosen yet')
+      await expect(basket).toContainText('The basket is empty')
     })
 
     await test.step('a group’s price is found by name, and is not sold to too few', async () => {
       await press('9', 'Alt+z', 'g', 'r', 'Enter')
-      await expect(counter.pay).toContainText('A price needs more tickets')
+      await expect(counter.pay).toContainText('Too few tickets for this price')
       await press('Enter')
       await expect(notice).toContainText('School group begins at 10 tickets. Add 1 more')
       await press('Alt+z', '2')

@@ -16,7 +16,7 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   await new SignInPage(page).signInAs('manager')
   await page.getByRole('link', { name: 'Manage' }).click()
   await page.getByRole('link', { name: 'Halls' }).click()
-  const name = page.getByRole('textbox', { name: 'Name of the hall' })
+  const name = page.getByRole('textbox', { name: 'Hall name' })
   const newHall = page.getByRole('button', { name: 'New hall' })
   // Another spec of this worker may have made a hall.
   await expect(name.or(newHall).first()).toBeVisible()
@@ -38,7 +38,7 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   await page.getByLabel('Which numbers lie between?').selectOption('Every other number')
   await expect(page.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
   await page.getByLabel('5 seats are marked “Sofa”').selectOption('A price zone')
-  await expect(page.getByText('10 places. 1 part of the file is not read.')).toBeVisible()
+  await expect(page.getByText('10 places. 1 part of the file will not be imported.')).toBeVisible()
   await page.keyboard.press('Control+Enter')
 
   await page.getByRole('button', { name: 'Export' }).click()

@@ -34,7 +34,7 @@ test(
     await page.keyboard.type('spot cou', { delay: 80 })
     await expect(help.getByRole('listitem').first()).toContainText('The drawer')
     await page.keyboard.press('Enter')
-    await expect(help.getByText('Spot count').first()).toBeInViewport()
+    await expect(help.getByText('Spot check').first()).toBeInViewport()
     await help.getByRole('button', { name: 'Back', exact: true }).click()
     await expect(help.getByRole('listitem').first()).toContainText('Spot count: shows the difference')
     await page.keyboard.press('Escape')

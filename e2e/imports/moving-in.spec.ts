@@ -209,7 +209,7 @@ test('the difference to a cheaper ticket goes back the way that the cashier choo
   await page.keyboard.press('Alt+b')
   await counter.expectTotal('€9.00')
   await page.keyboard.press('Enter')
-  await expect(main).toContainText('Choose how the difference goes back.')
+  await expect(main).toContainText('Choose how to refund the difference.')
   await page.keyboard.press('Alt+g')
   await scan(page, 'GC-9999')
   await page.keyboard.press('Enter')

@@ -7,19 +7,19 @@ export const eventSearch = 'Search events'
 /** Keys that open a form, each with the field that gets the focus. */
 const opens: Record<string, string> = {
   '/': eventSearch,
-  'Control+Enter': 'Who will collect it',
-  F10: 'Amount of this part',
+  'Control+Enter': 'Name for collection',
+  F10: 'Payment amount',
   'Alt+g': 'Gift card code',
   'Alt+v': 'Voucher or discount code',
   'Alt+i': 'Name or company',
-  'Control+ArrowDown': 'For whom?',
+  'Control+ArrowDown': 'Customer name',
 }
 
 /** Another way to pay drops the cash that was typed. */
 const otherWays = new Set(['Control+Enter', 'F9', 'F10', 'Alt+g', 'Alt+i'])
 
 /** The field of the command palette, which opens from anywhere. */
-export const palette = 'Find an event, an order or a customer, or do something'
+export const palette = 'Search events, orders, customers and actions'
 
 /** The till refuses to add more tickets than this. */
 const mostAtOnce = 100
@@ -96,7 +96,7 @@ function inField(desk: Desk, key: string): Desk | undefined {
   const { field, made } = desk
   if (key.length === 1) return typedInto(desk, key)
   if (desk.byKey.F8) return undefined
-  if (key !== 'Enter' || field?.label !== 'Who will collect it' || field.value.trim() === '') return undefined
+  if (key !== 'Enter' || field?.label !== 'Name for collection' || field.value.trim() === '') return undefined
   return { ...desk, ...none, field: undefined, made: made + 1 }
 }
 

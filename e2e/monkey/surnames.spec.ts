@@ -18,7 +18,7 @@ for (const screen of ['counter', 'order', 'orders', 'drawer', 'customers', 'repo
       const till = await startTill({ demo: true, nodes: 1 })
       const counter = await openCounter(till, 'manager')
       const { page } = counter
-      const search = page.getByRole('dialog', { name: 'Find or do' })
+      const search = page.getByRole('dialog', { name: 'Search' })
       await counter.openEvent('The Salt Road')
       for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
       const paths: Record<string, string | null> = {
@@ -31,7 +31,7 @@ for (const screen of ['counter', 'order', 'orders', 'drawer', 'customers', 'repo
           await page.evaluate(path => location.assign(path), paths[screen] ?? `#/${screen}`)
           await page.keyboard.type(delay ? name.toLowerCase() : name, { delay })
           await page.keyboard.press('Enter')
-          await expect(page.getByText('Looking…')).toHaveCount(0)
+          await expect(page.getByText('Searching…')).toHaveCount(0)
           if (await search.isVisible()) await page.keyboard.press('Escape')
           expect(await books.areUnchanged(), name).toBe(true)
         }

@@ -57,7 +57,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
   })
 
   await test.step('a seat that is sold meanwhile is not given twice, and one party gets its second proposal', async () => {
-    await hands.click(page.getByRole('link', { name: 'Seat them…' }))
+    await hands.click(page.getByRole('link', { name: 'Reseat…' }))
     const proposals = page.getByRole('radiogroup').first().getByRole('radio')
     await expect(proposals.first()).toHaveAccessibleName(/^Row 3, seats 1, 2/)
     await sell(43)
@@ -84,7 +84,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     await expect(page.getByRole('row', { name: order.number })).toContainText('Row 1, seats 1, 2')
     const { name } = await shownDocument(page, () => hands.press('Alt+p', 'Enter'))
     expect(name).toMatch(/^tickets-.*\.pdf$/)
-    await expect(page.getByText('Nobody needs a new ticket.')).toBeVisible()
+    await expect(page.getByText('No tickets need reprinting.')).toBeVisible()
     await scan(page, code)
     await expect(page.getByRole('alert')).toContainText('The scanned ticket was replaced')
   })

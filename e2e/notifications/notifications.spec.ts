@@ -36,7 +36,7 @@ test(
 
       await line.click()
       const list = page.getByRole('dialog', { name: 'Notifications' })
-      await expect(list).toContainText('The printer of till T07 is out of paper.')
+      await expect(list).toContainText('The printer at till T07 is out of paper.')
       await page.keyboard.press('Escape')
       await expect(line).toBeHidden()
       await expect(counter.basket).toContainText('2 seats')

@@ -22,7 +22,7 @@ test(
     await counter.openEvent('Night Freight')
     const open = async () => {
       await page.evaluate(path => location.assign(path), path)
-      await expect(acts).toContainText('Fewer tickets')
+      await expect(acts).toContainText('Remove tickets')
     }
     await open()
 
@@ -132,7 +132,7 @@ test('an undone card sale asks for its refund only until that is confirmed', asy
   await expect(counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })).toBeVisible()
   await expect(counter.basket).toContainText('Give back €16.00')
   await press('Shift+F10')
-  await expect(counter.basket).not.toContainText('Give back')
+  await expect(counter.basket).not.toContainText('Refund')
 })
 
 test(
@@ -160,7 +160,7 @@ test(
     await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
     await press(...'2468', 'Enter')
     await expect(page.getByRole('button', { name: /Nora Keane/ })).toBeVisible()
-    await expect(counter.basket).not.toContainText('Give back')
+    await expect(counter.basket).not.toContainText('Refund')
     await counter.expectTotal('€16.00')
     expect(await books.areUnchanged()).toBe(true)
   },

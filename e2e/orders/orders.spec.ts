@@ -38,10 +38,10 @@ test(
       .nth(1)
       .check()
     await orders.act(/^Refund/).click()
-    await expect(orders.confirm).toContainText('Give back €16.00 in cash')
+    await expect(orders.confirm).toContainText('Refund €16.00 in cash')
     await orders.confirm.click()
 
-    await expect(orders.acts.getByRole('status')).toContainText('Give back €16.00 from the drawer.')
+    await expect(orders.acts.getByRole('status')).toContainText('Give the customer €16.00 from the drawer.')
     await expect(page.getByText('Partly refunded')).toBeVisible()
     await expect(orders.timeline).toContainText('Refunded')
     await expect(orders.timeline).toContainText('Aoife Sexton at T01')
@@ -75,7 +75,7 @@ test('a reservation made at the counter is found by its name, collected in two p
 }) => {
   await counter.openEvent(event)
   for (const key of ['F1', 'F1', 'Control+Enter']) await counter.page.keyboard.press(key)
-  await counter.page.getByLabel('Who will collect it').fill('Ms Oyelaran')
+  await counter.page.getByLabel('Name for collection').fill('Ms Oyelaran')
   await counter.page.keyboard.press('Enter')
   const number = await counter.orderNumber()
 
@@ -86,7 +86,7 @@ test('a reservation made at the counter is found by its name, collected in two p
   await expect(counter.page.getByText('Reserved').first()).toBeVisible()
   await counter.page.keyboard.press('Alt+t')
   const { keyboard } = counter.page
-  await expect(orders.acts).toContainText('Cash, exact')
+  await expect(orders.acts).toContainText('Exact cash')
   await keyboard.type('30')
   await expect(orders.acts).toContainText('€2.00 short')
   // Twelve on a card, and the rest in cash.
@@ -171,7 +171,7 @@ test('a buyer is made at the counter while they stand there, and their order is 
   await page.keyboard.type('maura.cotter@example.org', { delay: 50 })
   await page.keyboard.press('Enter')
   await expect(counter.basket.getByRole('alert')).toContainText('Maura Cotter already has the e-mail address')
-  await counter.basket.getByLabel('E-mail (optional)').fill('zoe@example.com')
+  await counter.basket.getByLabel('Email (optional)').fill('zoe@example.com')
   await expectAccessible(page)
   await page.keyboard.press('Enter')
   await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
@@ -203,7 +203,7 @@ test('the change of a collection replaces what an earlier undo gave back', async
   }
   await counter.openEvent(event)
   await press('F1', 'Control+Enter')
-  await page.getByLabel('Who will collect it').fill('Mr Tansey')
+  await page.getByLabel('Name for collection').fill('Mr Tansey')
   await press('Enter')
   const reserved = await counter.orderNumber()
   await press('F1', 'Enter')
@@ -216,7 +216,7 @@ test('the change of a collection replaces what an earlier undo gave back', async
   await orders.open()
   await orders.openOrder(reserved)
   await press('Alt+t')
-  await expect(orders.acts).toContainText('Cash, exact')
+  await expect(orders.acts).toContainText('Exact cash')
   await press('5', '0', 'Enter')
   await expect(orders.acts).toContainText('is paid')
   await page.getByRole('link', { name: 'Counter', exact: true }).first().click()

@@ -41,7 +41,7 @@ test('Enter neither releases nor voids a whole order of which a part is chosen',
   const { acts } = new OrdersPage(page)
   const { press } = countKeys(page)
   for (const { making, key, instead, done } of [
-    { making: ['Control+Enter', ...'Garvey'], key: 'Alt+l', instead: 'Fewer tickets', done: 'was released' },
+    { making: ['Control+Enter', ...'Garvey'], key: 'Alt+l', instead: 'Remove tickets', done: 'was released' },
     { making: [], key: 'Alt+v', instead: 'Refund', done: 'is void' },
   ]) {
     await counter.openEvent(event)
@@ -50,7 +50,7 @@ test('Enter neither releases nor voids a whole order of which a part is chosen',
     await expect(acts).toContainText(instead)
     await press('1', key, 'Enter', 'Enter')
     await expect(acts).toContainText(`use ${instead}`)
-    await expect(acts).toContainText('End the whole order?')
+    await expect(acts).toContainText('Cancel the whole order?')
     await press('Alt+y')
     await expect(acts).toContainText(done)
     await page.getByRole('link', { name: 'Counter', exact: true }).click()

@@ -23,7 +23,7 @@ export class CounterPage {
 
   constructor(readonly page: Page) {
     this.basket = page.getByRole('complementary', { name: 'Basket' })
-    this.tender = page.getByRole('region', { name: 'Tender' })
+    this.tender = page.getByRole('region', { name: 'Payment' })
     this.pay = this.tender.locator('[aria-keyshortcuts="Enter"]')
     this.lastSale = page.getByRole('status', { name: 'Last sale' })
     this.notice = page.getByRole('alert')
@@ -110,7 +110,7 @@ export class CounterPage {
   async empty(): Promise<void> {
     await expect(async () => {
       await this.page.keyboard.press('Escape')
-      await expect(this.basket).toContainText('Nothing chosen yet', { timeout: 500 })
+      await expect(this.basket).toContainText('The basket is empty', { timeout: 500 })
     }).toPass()
   }
 

@@ -9,7 +9,7 @@ export class ExchangePage {
 
   constructor(readonly counter: CounterPage) {
     this.strip = counter.page.getByRole('region', { name: 'Exchange', exact: true })
-    this.old = counter.basket.getByRole('region', { name: 'Coming back' })
+    this.old = counter.basket.getByRole('region', { name: 'Returning' })
   }
 
   /** The confirmation that `count` tickets were exchanged. */

@@ -17,10 +17,10 @@ export class HallEditorPage {
   readonly problem: Locator
 
   constructor(readonly page: Page) {
-    this.map = page.getByRole('listbox', { name: 'Plan of the hall' })
+    this.map = page.getByRole('listbox', { name: 'Seating plan' })
     this.panel = page.getByRole('complementary', { name: 'Selection and tools' })
     this.heading = this.panel.getByRole('heading', { level: 2 })
-    this.problem = page.getByRole('status', { name: 'What is wrong with the plan' })
+    this.problem = page.getByRole('status', { name: 'Problems with the plan' })
   }
 
   /** Presses keys that are separated by spaces. */
@@ -79,14 +79,14 @@ export async function openNewHall(till: Till, name: string): Promise<HallEditorP
   await new SignInPage(page).signInAs('manager')
   await page.getByRole('link', { name: 'Manage' }).click()
   await page.getByRole('link', { name: 'Halls' }).click()
-  const field = page.getByLabel('Name of the hall')
+  const field = page.getByLabel('Hall name')
   const newHall = page.getByRole('button', { name: 'New hall' })
   await field.or(newHall).first().waitFor()
   if (!(await field.isVisible())) await newHall.click()
   await field.fill(name)
   for (const takesSeats of await page.getByRole('checkbox').all()) await takesSeats.uncheck()
   await field.press('Enter')
-  await page.getByLabel('The hall, line by line').press('Escape')
+  await page.getByLabel('Description of the hall').press('Escape')
   const editor = new HallEditorPage(page)
   await expect(editor.map).toBeFocused()
   return editor

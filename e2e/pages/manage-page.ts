@@ -41,9 +41,9 @@ export class ManagePage {
     if (await hall.isVisible()) await hall.selectOption('')
     await this.page.getByLabel('Type', { exact: true }).fill('Club')
     // A room of its own, so that it overlaps with no other event.
-    await this.page.getByLabel('Where', { exact: true }).fill(`Room of ${event.name}`)
+    await this.page.getByLabel('Location', { exact: true }).fill(`Room of ${event.name}`)
     await this.page.getByLabel('Starts', { exact: true }).fill(event.start)
-    await this.page.getByLabel('Places in area 1').fill('120')
+    await this.page.getByLabel('Capacity of area 1').fill('120')
     await this.price('Adult').fill(event.adult)
     await this.price('Child').fill(event.child)
   }

@@ -23,7 +23,7 @@ export class SettingsPage {
   /** Sets up a network printer on this computer that prints tickets after each sale. */
   async printOn(port: number): Promise<void> {
     const printer = this.card('This till’s printer')
-    await printer.getByLabel('Connection').selectOption('On the network')
+    await printer.getByLabel('Connection').selectOption('Network printer')
     await printer.getByLabel('Address').fill('127.0.0.1')
     await printer.getByLabel('Port').fill(String(port))
     await this.save()
@@ -31,18 +31,18 @@ export class SettingsPage {
 
   /** Fills in a card terminal on this computer, and saves nothing. @returns the card with its fields */
   async typeCardTerminal({ port, password }: { port: number; password: string }): Promise<Locator> {
-    const cards = this.card('Cards at this till')
-    await cards.getByLabel('Card payments use').selectOption('driven')
+    const cards = this.card('Card payments at this till')
+    await cards.getByLabel('Card terminal').selectOption('driven')
     await cards.getByLabel('Address').fill('127.0.0.1')
     await cards.getByLabel('Port').fill(String(port))
-    await cards.getByLabel('Password for tills').fill(password)
+    await cards.getByLabel('Terminal password').fill(password)
     return cards
   }
 
   /** Chooses the device that takes this till's card payments. */
-  async askCards(kind: 'The card terminal on the counter' | 'A training device'): Promise<void> {
-    const cards = this.card('Cards at this till')
-    await cards.getByLabel('Card payments use').selectOption(kind)
+  async askCards(kind: 'Standalone card terminal' | 'Simulated terminal for training'): Promise<void> {
+    const cards = this.card('Card payments at this till')
+    await cards.getByLabel('Card terminal').selectOption(kind)
     await this.save()
   }
 }

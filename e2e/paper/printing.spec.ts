@@ -74,7 +74,7 @@ test('a printer that is off, garbled, out of paper or slow says so, holds no sal
 
   await printer.become('out-of-paper')
   await sell()
-  await expect(line).toContainText('The printer is out of paper. Put paper in: it continues by itself.')
+  await expect(line).toContainText('The printer is out of paper. Load more paper and printing will resume.')
   await sell()
   await printer.become('well')
   await expect(line).toContainText('1 ticket printed')
@@ -83,7 +83,7 @@ test('a printer that is off, garbled, out of paper or slow says so, holds no sal
   await printer.become('stuck')
   await sell()
   await expect(line).toContainText('The printer is slow.')
-  await line.getByRole('button', { name: 'Leave it' }).click()
+  await line.getByRole('button', { name: 'Skip printing' }).click()
   await printer.become('well')
   await sell()
   await expect(line).toContainText('1 ticket printed')
@@ -109,7 +109,7 @@ test(
     const { page } = counter
     await expect(printing(counter)).toContainText(`2 items of ${number} may already be printed`)
     expect(printer.sheets).toHaveLength(2)
-    await printing(counter).getByRole('button', { name: 'Leave it' }).click()
+    await printing(counter).getByRole('button', { name: 'Skip printing' }).click()
 
     const orders = new OrdersPage(page)
     await orders.open()
@@ -118,6 +118,6 @@ test(
     await orders.confirm.click()
     await printer.printed(5)
     for (const sheet of printer.sheets.slice(2)) expect(sheet.lines.join('\n')).toContain('REPRINT 2')
-    await expect(orders.timeline).toContainText('Tickets printed again')
+    await expect(orders.timeline).toContainText('Tickets reprinted')
   },
 )

@@ -50,11 +50,11 @@ test(
       await cups.admin('cupsdisable', 'Laser')
       await choose(office, {
         Connection: 'Other installed printer (ticket stock, A4)',
-        'Printer for tickets': 'Office',
+        'Ticket printer': 'Office',
       })
       await expect(card).toContainText('The printer is paused.')
       await testTicket.click()
-      await choose(office, { 'Printer for tickets': 'Receipts' })
+      await choose(office, { 'Ticket printer': 'Receipts' })
       await cups.admin('cupsenable', 'Laser')
       await testTicket.click()
       const [job] = await next(1)
@@ -64,8 +64,8 @@ test(
 
     await card.getByLabel('Print a receipt after each sale').check()
     await choose(office, {
-      'Printer for tickets': 'Ticket printer',
-      'Tickets are on': 'Ticket stock, 2 × 5.5 in',
+      'Ticket printer': 'Ticket printer',
+      'Ticket paper': 'Ticket stock, 2 × 5.5 in',
       'Printer for receipts': 'Receipts',
     })
     const page = await till.openWindow()
@@ -121,8 +121,8 @@ test(
       })
 
     await choose(office, {
-      'Printer for tickets': 'Office',
-      'Tickets are on': 'A4',
+      'Ticket printer': 'Office',
+      'Ticket paper': 'A4',
       'Receipts and reports': 'On the same printer',
     })
     const app = desktopOf(page)

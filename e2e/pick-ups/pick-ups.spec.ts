@@ -28,10 +28,10 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await expect(screen.getByRole('combobox')).toHaveValue('xan')
   await expect(screen).toContainText('Have you printed it?')
   await press('Alt+y')
-  await expect(rowOf('Xanthe')).toContainText('In its envelope')
+  await expect(rowOf('Xanthe')).toContainText('Ready to collect')
 
   await page.goto(tonight)
-  const digit = await page.getByRole('link', { name: 'Pick-ups' }).locator('kbd').innerText()
+  const digit = await page.getByRole('link', { name: 'Collections' }).locator('kbd').innerText()
   const handing = countKeys(page)
   await handing.press(digit)
   await expect(rowOf('Xanthe')).toBeVisible()
@@ -40,12 +40,12 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   expect(handing.pressed).toBeLessThanOrEqual(6)
 
   await press('Alt+z', 'Enter', 'Alt+z')
-  await expect(rowOf('Xanthe')).toContainText('In its envelope')
+  await expect(rowOf('Xanthe')).toContainText('Ready to collect')
   await press('Enter')
   await expect(screen).toContainText('Hand over the envelope: Xanthe')
 
   await press(...'xer', 'Alt+c')
-  await expect(rowOf('Xerxes')).toContainText('Rung')
+  await expect(rowOf('Xerxes')).toContainText('Called')
   await press('Alt+u')
   await expect(screen).toContainText(/Kept until .*: Xerxes/)
   await press('Alt+l')
@@ -55,7 +55,7 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await press(...'xan', 'Alt+o')
   await expect(screen).toContainText('Actions')
   await press('Alt+z')
-  await expect(screen).toContainText('In its envelope')
+  await expect(screen).toContainText('Ready to collect')
   await press('Alt+j')
   await expect(screen).toContainText('Hand over the envelope: Xanthe')
 

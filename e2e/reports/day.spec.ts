@@ -99,8 +99,8 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.getByLabel('Reason').fill('found under the tray')
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: /^Back/ }).click()
-  await expect(page.getByText('Since the closing: now €2.00 short')).toBeVisible()
-  await expect(page.getByText('€5.00 was missing at the closing')).toBeVisible()
+  await expect(page.getByText('After later changes: €2.00 short')).toBeVisible()
+  await expect(page.getByText('€5.00 short at closing')).toBeVisible()
 
   await page.getByRole('link', { name: 'Reports' }).click()
   await page.getByRole('link', { name: 'The day' }).click()

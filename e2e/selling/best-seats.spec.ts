@@ -50,7 +50,7 @@ test('W is a wheelchair place, and who comes along sits beside it', async ({ cou
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   expect(await sitting(counter)).toEqual({ rows: 1, span: 2 })
   await counter.page.getByRole('button', { name: /^Best 2: / }).focus()
-  await expect(counter.page.getByText('Companion next to it')).toBeVisible()
+  await expect(counter.page.getByText('Companion seat alongside')).toBeVisible()
   await counter.empty()
 })
 
@@ -60,8 +60,8 @@ test(
   async ({ counter }) => {
     const { page } = counter
     await counter.openEvent(event)
-    await page.getByRole('button', { name: 'Best seats' }).click()
-    const panel = page.getByRole('dialog', { name: 'Best seats' })
+    await page.getByRole('button', { name: 'Best available' }).click()
+    const panel = page.getByRole('dialog', { name: 'Best available' })
     const offers = panel.getByRole('listitem')
     await expect(offers).toHaveCount(3)
     await panel.getByRole('button', { name: 'Seats together: one more' }).click()

@@ -28,7 +28,7 @@ test('with the mouse alone, from the list of events to the change: two seats, on
   await counter.tender.getByRole('button', { name: /^€100/ }).click()
   await counter.orderNumber()
   await expect(counter.lastSale).toContainText('Change due, last sale')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 })
 
 test(

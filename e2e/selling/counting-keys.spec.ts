@@ -125,7 +125,7 @@ test.describe('numbered seats, by keys alone', () => {
     await expect(zone).toContainText('Zone B')
     expect(await press(counter, 'F1', 'F1', 'Enter')).toBe(3)
     await counter.orderNumber()
-    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await expect(counter.basket).toContainText('The basket is empty')
     // The next sale starts in the house's first zone.
     await expect(zone).toContainText('Zone A')
   })
@@ -142,7 +142,7 @@ test.describe('numbered seats, by keys alone', () => {
     const numbers = four.map(numberOf).sort((a, b) => a - b)
     if (new Set(five.map(rowOf)).size === 1) expect((numbers[3] ?? 0) - (numbers[0] ?? 0)).toBe(3)
     await press(counter, 'Escape')
-    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await expect(counter.basket).toContainText('The basket is empty')
   })
 
   test('43F2 seats a large group in pieces, says so, and says why', async ({ counter }) => {
@@ -157,7 +157,7 @@ test.describe('numbered seats, by keys alone', () => {
     await words.focus()
     await expect(counter.page.getByText('Why these seats')).toBeVisible()
     await press(counter, 'Escape', 'Escape', 'Escape')
-    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await expect(counter.basket).toContainText('The basket is empty')
   })
 
   test('a seat that was clicked is not moved: the next key takes the one beside it', async ({ counter }) => {
@@ -175,7 +175,7 @@ test.describe('numbered seats, by keys alone', () => {
     expect(seats).toContain(`Row T, seat ${chosen}`)
     expect(seats.map(numberOf).every(seat => Math.abs(seat - chosen) <= 1)).toBe(true)
     await press(counter, 'Escape')
-    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await expect(counter.basket).toContainText('The basket is empty')
   })
 
   test('a seat is retyped with two keys and stays the same seat', async ({ counter }) => {
@@ -190,7 +190,7 @@ test.describe('numbered seats, by keys alone', () => {
     // Esc can be undone, even when pressed twice.
     await pressTwice(counter.page, 'Escape')
     await expect(counter.notice).toContainText('Hold 2 again')
-    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await expect(counter.basket).toContainText('The basket is empty')
     await press(counter, 'Enter')
     await expect.poll(() => counter.seatsHeld()).toEqual(before)
     await counter.empty()

@@ -36,14 +36,14 @@ test(
       await page.keyboard.press('F1')
       await page.keyboard.press('Control+Enter')
       await page.keyboard.type('Big Epp')
-      await expect(tender.getByLabel('Who will collect it')).toHaveValue('Big Epp')
+      await expect(tender.getByLabel('Name for collection')).toHaveValue('Big Epp')
       await expect.poll(() => counter.seatsHeld()).toHaveLength(3)
       await page.keyboard.press('Escape')
       await counter.empty()
     })
 
     for (const [key, label] of [
-      ['F10', 'Amount of this part'],
+      ['F10', 'Payment amount'],
       ['Alt+g', 'Gift card code'],
       ['Alt+i', 'Name or company'],
       ['Alt+v', 'Voucher or discount code'],
@@ -62,7 +62,7 @@ test(
     await test.step('Esc lets go of what was still being held', async () => {
       await page.keyboard.press('F1')
       await page.keyboard.press('Escape')
-      await expect(basket).toContainText('Nothing chosen yet')
+      await expect(basket).toContainText('The basket is empty')
       await expect.poll(left).toBe(before)
     })
 
@@ -125,7 +125,7 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
   await page.keyboard.type('zimm')
   await expect(counter.notice).toContainText('Keys pressed since then did nothing')
   await expect(counter.tender.getByLabel('Name or company')).toBeHidden()
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 })
 
 test(

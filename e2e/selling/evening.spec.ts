@@ -69,7 +69,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await press('Alt+r')
     await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
     await press(...'4711', 'Enter')
-    await expect(orders.acts).toContainText('Give back €16.00 from the drawer.')
+    await expect(orders.acts).toContainText('Give the customer €16.00 from the drawer.')
   })
   await toCounter()
   await task('find the play, two adults and a child, a hundred', 14, async () => {
@@ -115,11 +115,11 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await press('Alt+w')
     await expect(counter.notice).toContainText('has no wheelchair place left')
     await press('Alt+j')
-    await expect(basket).toContainText('Wheelchair place')
+    await expect(basket).toContainText('Wheelchair space')
     await press('F7')
     await expect(basket).toContainText('Companion seat')
     await press('Enter')
-    await expect(basket).toContainText('Nothing chosen yet')
+    await expect(basket).toContainText('The basket is empty')
   })
   await task('a school of 43 on invoice', 56, async () => {
     await press(...'/goat', 'Enter', 'PageDown', ...'40', 'F2', '3', 'F1')

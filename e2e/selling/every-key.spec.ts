@@ -49,7 +49,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
       await press('2', `F${at + 1}`)
       await expect(counter.basket.getByRole('heading', { level: 2 })).toHaveText('2 tickets')
       await press(`Shift+F${at + 1}`, `Shift+F${at + 1}`)
-      await expect(counter.basket).toContainText('Nothing chosen yet')
+      await expect(counter.basket).toContainText('The basket is empty')
     }
     await counter.openEvent(seated)
     await press('F1', 'F1')
@@ -98,7 +98,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
   async zoom({ counter, press }) {
-    const home = counter.page.getByRole('button', { name: 'Whole house' })
+    const home = counter.page.getByRole('button', { name: 'Whole plan' })
     await expect(home).toBeDisabled()
     await press('+')
     await expect(home).toBeEnabled()
@@ -120,7 +120,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await desk.press('Alt+w')
     await held(desk, 2)
     await desk.counter.page.getByRole('button', { name: /^Best 2: / }).focus()
-    await expect(desk.counter.page.getByText('Companion next to it')).toBeVisible()
+    await expect(desk.counter.page.getByText('Companion seat alongside')).toBeVisible()
     await desk.press('Escape')
   },
   async other({ counter, press }) {
@@ -158,24 +158,24 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async reprice(desk) {
     await desk.press('Alt+p')
-    await expect(desk.counter.page.getByRole('form', { name: 'Another price' })).toBeVisible()
+    await expect(desk.counter.page.getByRole('form', { name: 'Override price' })).toBeVisible()
     await desk.press('Escape')
   },
   async putAside(desk) {
     await desk.press('Control+ArrowDown')
     await desk.counter.page.keyboard.type('Oona')
     await desk.press('Enter')
-    await expect(desk.counter.basket).toContainText('Nothing chosen yet')
+    await expect(desk.counter.basket).toContainText('The basket is empty')
   },
   async recall(desk) {
     await desk.press('Control+ArrowUp')
-    await expect(desk.counter.page.getByRole('button', { name: 'Recall the basket of Oona' })).toBeFocused()
+    await expect(desk.counter.page.getByRole('button', { name: 'Recall the basket for Oona' })).toBeFocused()
     await desk.press('Enter')
     await held(desk, 2)
   },
   async split(desk) {
     await desk.press('F10')
-    await form(desk, 'Amount of this part')
+    await form(desk, 'Payment amount')
     await desk.press('Escape')
   },
   async gift(desk) {
@@ -185,7 +185,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async reserve(desk) {
     await desk.press('Control+Enter')
-    await form(desk, 'Who will collect it')
+    await form(desk, 'Name for collection')
     await desk.press('Escape')
   },
   async invoice(desk) {
@@ -201,7 +201,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async palette({ counter, press }) {
     await press('Control+k')
-    await expect(counter.page.getByRole('dialog', { name: 'Find or do' })).toBeVisible()
+    await expect(counter.page.getByRole('dialog', { name: 'Search' })).toBeVisible()
     await press('Escape')
   },
   async card({ counter, press }) {
@@ -225,7 +225,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async mail(desk) {
     await desk.press('Alt+m')
-    await expect(desk.counter.page.getByLabel('E-mail address')).toBeFocused()
+    await expect(desk.counter.page.getByLabel('Email address')).toBeFocused()
     await desk.press('Escape')
   },
   async tray(desk) {
@@ -245,12 +245,12 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async cashier(desk) {
     await desk.press('Alt+q')
-    await expect(desk.counter.page.getByRole('dialog', { name: 'Change cashier' })).toBeVisible()
+    await expect(desk.counter.page.getByRole('dialog', { name: 'Switch cashier' })).toBeVisible()
     await desk.press('Escape')
   },
   async lastOrder(desk) {
     await desk.press('Alt+c')
-    await expect(desk.counter.page.getByRole('textbox', { name: 'Cash really received' })).toBeFocused()
+    await expect(desk.counter.page.getByRole('textbox', { name: 'Actual cash received' })).toBeFocused()
     await desk.press('Escape')
   },
   async undo({ counter, press }) {

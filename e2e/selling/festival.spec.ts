@@ -30,7 +30,7 @@ test(
     for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
     const number = await counter.orderNumber()
 
-    await page.getByLabel('Places in area 1').fill('10')
+    await page.getByLabel('Capacity of area 1').fill('10')
     await page.getByLabel('Starts', { exact: true }).fill(inDays(40, '14:00'))
     await expect(page.getByRole('list', { name: 'Tickets for the old date' })).toContainText(
       `${number} · 2 tickets`,

@@ -4,7 +4,7 @@ import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-const palette = (page: Page) => page.getByRole('dialog', { name: 'Find or do' })
+const palette = (page: Page) => page.getByRole('dialog', { name: 'Search' })
 const sheet = (page: Page) => page.getByRole('region', { name: 'Keys' })
 
 test('? lists the keys beside a sale that goes on, and ? or Escape puts the list away', async ({
@@ -14,7 +14,7 @@ test('? lists the keys beside a sale that goes on, and ? or Escape puts the list
   await counter.openEvent('Night Freight')
   await page.keyboard.press('F1')
   await page.keyboard.press('?')
-  await expect(sheet(page)).toContainText('Remove one')
+  await expect(sheet(page)).toContainText('Remove a ticket')
   await expectAccessible(page)
   // The sheet covers only the house.
   await page.keyboard.press('F1')
@@ -64,7 +64,7 @@ test('Ctrl+K does an action, says what matches nothing, and Escape gives the foc
   await expect(palette(page)).toBeHidden()
   await expect(search).toBeFocused()
   await page.keyboard.press('Control+k')
-  await type(page, 'Show all keys')
+  await type(page, 'Show keyboard shortcuts')
   await page.keyboard.press('Enter')
   await expect(sheet(page)).toBeVisible()
 })

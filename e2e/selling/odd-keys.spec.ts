@@ -47,7 +47,7 @@ test('Enter beside an open form is the form’s, and sells nothing for cash', in
   const leaveTheField = () => page.evaluate(() => (document.activeElement as HTMLElement).blur())
   await page.keyboard.press('F1')
   for (const [key, says] of [
-    ['Control+Enter', 'Say who will collect it.'],
+    ['Control+Enter', 'Enter the name of the person collecting.'],
     ['Alt+i', 'Fill in'],
   ] as const) {
     await page.keyboard.press(key)
@@ -64,11 +64,11 @@ test('Enter beside an open form is the form’s, and sells nothing for cash', in
   await page.keyboard.press('Control+ArrowDown')
   await leaveTheField()
   await page.keyboard.press('Enter')
-  await expect(counter.basket).toContainText('Say who will come back for it.')
+  await expect(counter.basket).toContainText('Enter a name for the basket.')
   await page.keyboard.press('Escape')
   await expect(counter.pay).toContainText('€16.00')
   await page.keyboard.press('Escape')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 })
 
 test('one form at a time: a discount closes the split beside it', inSoak, async ({ counter }) => {
@@ -77,7 +77,7 @@ test('one form at a time: a discount closes the split beside it', inSoak, async 
   await page.keyboard.press('F1')
   await expect(page.getByText('sells for exact cash')).toBeVisible()
   await page.keyboard.press('F10')
-  await expect(page.getByLabel('Amount of this part')).toBeFocused()
+  await expect(page.getByLabel('Payment amount')).toBeFocused()
   await expect(page.getByText('sells for exact cash')).toBeHidden()
   await page.keyboard.press('Control+ArrowDown')
   await expect(page.getByLabel('For whom')).toBeFocused()
@@ -87,7 +87,7 @@ test('one form at a time: a discount closes the split beside it', inSoak, async 
   await page.keyboard.press('Escape')
   await expect(page.getByLabel('For whom')).toBeHidden()
   await page.keyboard.press('Escape')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 })
 
 test('whoever goes on selling after Ctrl+Z takes nothing back', inSoak, async ({ counter }) => {
@@ -155,9 +155,9 @@ test(
     await page.getByRole('button', { name: 'Add a customer' }).click()
     await page.keyboard.type('Nobody Yet')
     await page.keyboard.press('Enter')
-    await expect(page.getByLabel('E-mail (optional)')).toBeFocused()
+    await expect(page.getByLabel('Email (optional)')).toBeFocused()
     await page.keyboard.press('Escape')
-    await expect(page.getByRole('combobox', { name: 'Name, e-mail or telephone' })).toBeFocused()
+    await expect(page.getByRole('combobox', { name: 'Name, email or phone' })).toBeFocused()
     await page.keyboard.press('Escape')
     await expect(page.getByRole('button', { name: 'Add a customer' })).toBeVisible()
     await counter.expectTotal('€16.00')

@@ -18,14 +18,14 @@ test('a basket put aside at one window is found by its name and recalled at anot
   await expect(counter.basket.getByRole('alert')).toContainText('Say who will come back for it')
   await counter.page.getByLabel('For whom').fill('Abigail אביגיל 🎭')
   await counter.page.keyboard.press('Enter')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 
   await expect(south.basket).toContainText('1 basket is put aside')
   await south.openEvent('Night Freight')
   await south.page.keyboard.type('abig', { delay: 60 })
   await south.page.keyboard.press('Enter')
   await expect(
-    south.page.getByRole('button', { name: 'Recall the basket of Abigail אביגיל 🎭' }),
+    south.page.getByRole('button', { name: 'Recall the basket for Abigail אביגיל 🎭' }),
   ).toBeFocused()
   await south.page.keyboard.press('Enter')
   await expect(south.basket.getByRole('timer')).toBeVisible()

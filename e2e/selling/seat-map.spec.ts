@@ -92,7 +92,7 @@ test('wheel, drag and buttons move the map; a seat is clicked where it is drawn,
   await counter.page.mouse.down()
   await counter.page.mouse.move(x + 60, y - 80, { steps: 4 })
   await counter.page.mouse.up()
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 
   await second.clickSeat('6')
   await expect(counter.seat('6')).toHaveAccessibleName(/Held/)
@@ -100,7 +100,7 @@ test('wheel, drag and buttons move the map; a seat is clicked where it is drawn,
   await expect(counter.basket).toContainText('Row S, seat 2')
   await expect(second.seat('2')).toHaveAccessibleName(/Held/)
 
-  await counter.page.getByRole('button', { name: 'Whole house' }).click()
+  await counter.page.getByRole('button', { name: 'Whole plan' }).click()
   await expect
     .poll(async () => Math.round((await counter.seat('2').boundingBox())?.x ?? 0))
     .toBe(Math.round(before?.x ?? 0))

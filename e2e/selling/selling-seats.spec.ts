@@ -45,7 +45,7 @@ test('a seat clicked again, or Esc, is free for everybody at once', async ({ cou
   await expect(second.seat('5')).toHaveAccessibleName(/Zone/)
   await counter.page.keyboard.press('Escape')
   await expect(second.seat('6')).toHaveAccessibleName(/Zone/)
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
   await second.page.close()
 })
 
@@ -57,5 +57,5 @@ test('a reload keeps the basket with its countdown', async ({ counter }) => {
   await counter.page.reload()
   await expect(counter.basket).toContainText('Row T, seat 8')
   await counter.page.keyboard.press('Escape')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await expect(counter.basket).toContainText('The basket is empty')
 })

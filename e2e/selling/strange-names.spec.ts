@@ -40,7 +40,7 @@ test('an event and a buyer with right-to-left letters, emoji and the longest of 
   await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
   await page.keyboard.insertText('אביגיל בן־דוד 🎻')
   await page.keyboard.press('Enter')
-  await counter.basket.getByLabel('E-mail (optional)').fill('avigail@example.org')
+  await counter.basket.getByLabel('Email (optional)').fill('avigail@example.org')
   await page.keyboard.press('Enter')
   await expect(counter.basket.getByRole('button', { name: 'אביגיל בן־דוד 🎻', exact: true })).toBeVisible()
   await expectNothingOver(counter)
@@ -76,7 +76,7 @@ test('ten thousand characters in any field are refused in words or cut off, and 
   await test.step('the palette', async () => {
     await page.keyboard.press('Control+k')
     await page.getByRole('combobox', { name: /Find an event/ }).fill(much)
-    await expect(page.getByRole('dialog', { name: 'Find or do' })).toContainText('Nothing matches')
+    await expect(page.getByRole('dialog', { name: 'Search' })).toContainText('Nothing matches')
     expect(await overRight(page)).toBe(0)
     await page.keyboard.press('Escape')
   })
@@ -91,7 +91,7 @@ test('ten thousand characters in any field are refused in words or cut off, and 
 
   await test.step('a reservation', async () => {
     await page.keyboard.press('Control+Enter')
-    await page.getByLabel('Who will collect it').fill(much)
+    await page.getByLabel('Name for collection').fill(much)
     await expect(counter.tender).toContainText('At most 80 characters')
     await expectNothingOver(counter)
     await page.keyboard.press('Escape')
@@ -107,7 +107,7 @@ test('ten thousand characters in any field are refused in words or cut off, and 
   await test.step('a count of tickets', async () => {
     await page.evaluate('document.activeElement?.blur()')
     for (const key of ['9', '9', '9', 'F1']) await page.keyboard.press(key)
-    await expect(counter.notice).toContainText('One sale can have at most 100 tickets.')
+    await expect(counter.notice).toContainText('A sale can include up to 100 tickets.')
     await counter.expectTotal('€16.00')
   })
 

@@ -21,7 +21,7 @@ test(
     const till = await startTill({ demo: true, nodes: 1 })
     const counter = await openCounter(till, 'manager')
     const { page } = counter
-    const search = page.getByRole('dialog', { name: 'Find or do' })
+    const search = page.getByRole('dialog', { name: 'Search' })
     const go = (path: string) => page.evaluate(hash => location.assign(hash), path)
     await counter.openEvent('The Salt Road')
     await press(page, 'F1', 'Enter')
@@ -42,7 +42,7 @@ test(
         await expect(page.getByRole('heading', { level: 1, name: heading })).toBeVisible()
         await page.keyboard.type(name)
         await expect(search.getByRole('combobox')).toHaveValue(name)
-        await expect(search).not.toContainText('Looking…')
+        await expect(search).not.toContainText('Searching…')
         await press(page, 'Enter')
         // The search may close at any moment, and an Escape that misses it would empty the basket.
         await search.getByRole('combobox').evaluateAll(([field]) => {
@@ -60,14 +60,14 @@ test(
       const [seat = ''] = await counter.seatsHeld()
       await counter.empty()
       await press(page, 'Escape', 'Alt+v')
-      await expect(counter.notice).toContainText('This key needs a ticket in the basket.')
+      await expect(counter.notice).toContainText('Add a ticket to the basket first.')
       await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
       await press(page, 'Enter')
       await expect.poll(() => counter.seatsHeld()).toEqual([seat])
       await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
       await expect(search).toContainText('Not free:')
       await press(page, 'Enter')
-      await expect(counter.notice).toContainText('Nothing was held.')
+      await expect(counter.notice).toContainText('No seats were held.')
       await press(page, 'Shift', 'Enter')
       await expect(counter.notice).toContainText(/may have been a slip.*Nothing was held/)
       await counter.empty()
@@ -79,7 +79,7 @@ test(
 
 test('digits that letters follow at once belong to the search, and are no cash', async ({ counter }) => {
   const { page, tender } = counter
-  const search = page.getByRole('dialog', { name: 'Find or do' })
+  const search = page.getByRole('dialog', { name: 'Search' })
   await counter.openEvent('The Salt Road')
   await press(page, 'F1')
   await counter.expectTotal('€38.00')
@@ -165,7 +165,7 @@ test(
     await page.getByLabel('Amount').fill('45')
     await page.getByLabel('Reason').fill('milk')
     await press(page, 'Enter')
-    await expect(page.getByText('By the books, the drawer does not hold that much.')).toBeVisible()
+    await expect(page.getByText('This is more than the recorded balance of the drawer.')).toBeVisible()
     await press(page, 'Enter', 'Alt+y')
     await expect(page.getByRole('row', { name: /milk/ })).toContainText('€45.00')
     await press(page, 'Alt+z')
@@ -184,7 +184,7 @@ test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ 
   await counter.expectTotal('€14.40')
 
   await press(page, 'Alt+q')
-  const dialog = page.getByRole('dialog', { name: 'Change cashier' })
+  const dialog = page.getByRole('dialog', { name: 'Switch cashier' })
   await expect(dialog.getByRole('button', { name: /^Close/ })).toBeFocused()
   await press(page, 'Enter')
   await expect(dialog).toBeHidden()
@@ -261,7 +261,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
   const { page, tender, notice, lastSale } = counter
   const { acts } = new OrdersPage(page)
-  const search = page.getByRole('dialog', { name: 'Find or do' })
+  const search = page.getByRole('dialog', { name: 'Search' })
   await counter.openEvent('The Salt Road') // in zone A an adult is €38, in zone D €18 and a child €9
 
   await test.step('digits at an empty basket never become cash', async () => {
@@ -272,7 +272,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await notice.getByRole('button').last().click()
     await expect(notice).toBeHidden()
     await press(page, '5', '0', 'Enter')
-    await expect(notice).toContainText('The basket is empty, so that sum was dropped.')
+    await expect(notice).toContainText('The basket is empty, so that amount was ignored.')
     await press(page, '5', '0')
     // Without a pause, the digits would belong to the search.
     await page.waitForTimeout(1_100)
@@ -312,7 +312,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await press(page, 'Control+Enter', ...'Quigley', 'Enter')
     await expect(lastSale).toContainText('not paid yet')
     await lastSale.getByRole('link').click()
-    await expect(acts).toContainText('Fewer tickets')
+    await expect(acts).toContainText('Remove tickets')
     await press(page, '4', 'Alt+p', 'F2', 'Enter')
     await expect(acts).toContainText('The reservation now costs €63.00')
     await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0)
@@ -320,10 +320,10 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await acts.getByRole('textbox').first().fill('50')
     await press(page, 'Enter')
     await acts.getByRole('button', { name: /^Cash, exact/ }).click()
-    await expect(acts).toContainText('Fewer tickets')
+    await expect(acts).toContainText('Remove tickets')
     await expect(acts).not.toContainText('Extend')
     await press(page, '1', '2', 'Alt+h')
-    await expect(acts).toContainText('The deposit is more than either part costs.')
+    await expect(acts).toContainText('The deposit is more than the cost of either part of the order.')
     await press(page, '3')
     await expect(acts).toContainText('€4.00')
     await press(page, 'Escape', 'Alt+a')

@@ -35,10 +35,10 @@ test('a seat that went to another till a moment before: which, who has it, and o
   await raceForSeat(line, north, south, wanted)
 
   await expect(south.notice).toContainText(`Row R, seat ${wanted} is held by T01 (Nora Keane).`)
-  await expect(south.notice).toContainText('Nearest free:')
+  await expect(south.notice).toContainText('Nearest available:')
   const alternatives = south.notice.getByRole('button', { name: /^Take [A-Z]+ \d+/ })
   await expect(alternatives).toHaveCount(3)
-  await expect(south.basket).toContainText('Nothing chosen yet')
+  await expect(south.basket).toContainText('The basket is empty')
   await expectAccessible(south.page)
 
   const nearest = /Take ([A-Z]+) (\d+)/.exec((await alternatives.first().textContent()) ?? '')
@@ -71,13 +71,13 @@ test(
     await counter.clickSeat(String(two))
     await expect(counter.basket).toContainText(`Row Q, seat ${two}`)
     await counter.page.keyboard.press('F10')
-    await counter.page.getByLabel('Amount of this part').fill('5')
+    await counter.page.getByLabel('Payment amount').fill('5')
     await counter.page.keyboard.press('Enter')
     await expect(counter.tender).toContainText('€5.00')
     await endHold()
     await expect(counter.notice).toContainText('Give the €5.00 cash back.')
     await expect(counter.notice).toContainText('This basket was emptied')
-    await expect(counter.basket).toContainText('Nothing chosen yet')
+    await expect(counter.basket).toContainText('The basket is empty')
     await counter.page.keyboard.press('Enter')
     await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${one}`, `Row Q, seat ${two}`])
 
@@ -118,7 +118,7 @@ test(
     await expectAccessible(page)
     // A screen whose script has not come waits for the till.
     const askedAgain = page.waitForEvent('requestfailed', request => request.resourceType() === 'fetch')
-    await page.getByRole('link', { name: 'Tonight' }).click()
+    await page.getByRole('link', { name: 'Front of house' }).click()
     await askedAgain
     await expect(page.getByText('This screen has stopped working')).toBeHidden()
   },
@@ -131,7 +131,7 @@ test(
     const page = await till.openWindow()
     const { origin } = new URL(page.url())
     await page.goto(`${origin}/?token=of-another-till`)
-    await expect(page.getByRole('heading', { name: 'This address does not open this till' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: 'This address is not valid for this till' })).toBeVisible()
     await expect(page.getByText('Use the window that the application opened')).toBeVisible()
     await expectAccessible(page)
     await page.close()
@@ -149,7 +149,7 @@ test(
     await expect(second.page.getByText('The clocks of this till and T01 differ by 60 min')).toBeVisible()
     await expectAccessible(second.page)
     await first.stop()
-    await expect(second.page.getByText('Selling is stopped: T01 was closed')).toBeVisible()
+    await expect(second.page.getByText('Sales have stopped: T01 was closed')).toBeVisible()
     await expectAccessible(second.page)
     await second.page.close()
   },

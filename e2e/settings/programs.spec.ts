@@ -6,7 +6,7 @@ test('the list of keys shows one that was made elsewhere', async ({ till }) => {
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('admin')
     await page.getByRole('link', { name: 'Admin' }).click()
-    await page.getByRole('link', { name: 'Other programs' }).click()
+    await page.getByRole('link', { name: 'Integrations' }).click()
     await expect(page.getByRole('table')).toBeVisible()
     return page
   }

@@ -20,19 +20,19 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   await expectAccessible(page)
 
   // An invalid printer setting shows an error at its field, and nothing is saved.
-  await card.getByLabel('Connection').selectOption('On the network')
+  await card.getByLabel('Connection').selectOption('Network printer')
   await card.getByLabel('Address').fill('127.0.0.1')
   for (const port of ['0', '65536', 'ninety', '']) {
     await card.getByLabel('Port').fill(port)
     await page.getByRole('button', { name: 'Save' }).click()
-    await expect(card.getByText('From 1 to 65,535.')).toBeVisible()
+    await expect(card.getByText('Enter a port from 1 to 65,535.')).toBeVisible()
   }
-  await card.getByLabel('Connection').selectOption('At a device file')
+  await card.getByLabel('Connection').selectOption('Through a device file')
   for (const path of ['/etc/passwd', '/dev/sda', '']) {
     await card.getByRole('textbox', { name: 'Device file' }).fill(path)
     await page.getByRole('button', { name: 'Save' }).click()
     await expect(
-      card.getByText('Type the path of a printer or serial port, such as /dev/usb/lp0.'),
+      card.getByText('Enter the path of a printer or serial port, such as /dev/usb/lp0.'),
     ).toBeVisible()
   }
   // A valid device path that does not exist is reported when a page is printed.
@@ -50,9 +50,9 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   await expect(card.getByText('ready', { exact: true })).toBeVisible()
 
   await settings.open('House')
-  const venue = settings.card('The house')
+  const venue = settings.card('Venue details')
   await venue.getByLabel('Name', { exact: true }).fill('קול Hall 🎭')
-  await venue.getByLabel('Note at the bottom of tickets and receipts').fill('See you by the water')
+  await venue.getByLabel('Footer text on tickets and receipts').fill('See you by the water')
   await settings.save()
   await page.getByRole('link', { name: 'Counter' }).click()
   const counter = new CounterPage(page)
@@ -76,11 +76,11 @@ test(
     await settings.open('Selling')
     const keys = settings.card('Ticket keys')
     await keys.getByRole('button', { name: /^Revoke the key .* of T01$/ }).click()
-    await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
+    await keys.getByRole('button', { name: 'Revoke the key for T01', exact: true }).click()
     await expect(keys.getByText('Please fill this in.')).toBeVisible()
-    await keys.getByLabel('Why').fill('Stolen from the foyer 🙁')
+    await keys.getByLabel('Reason').fill('Stolen from the foyer 🙁')
     await expectAccessible(page)
-    await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
+    await keys.getByRole('button', { name: 'Revoke the key for T01', exact: true }).click()
     await expect(keys.getByText(/Revoked .* by .*: Stolen from the foyer/)).toBeVisible()
 
     const counter = new CounterPage(page)
@@ -92,7 +92,7 @@ test(
     }
     await sell()
     await page.keyboard.press('Alt+t')
-    await expect(counter.notice).toContainText('This till’s ticket key was revoked.')
+    await expect(counter.notice).toContainText('This till’s ticket key has been revoked.')
 
     await settings.open('Selling')
     await keys.getByRole('button', { name: 'Create a new key' }).click()

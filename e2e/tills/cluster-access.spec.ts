@@ -25,7 +25,7 @@ test(
     await addresses.press('Enter')
     await expect(page.getByText('nothing listens on its port 1.')).toBeVisible()
     await save.click()
-    await expect(page.getByText('Not saved: with these details, the till could not start.')).toBeVisible()
+    await expect(page.getByText('Not saved. The till would not be able to start with these settings.')).toBeVisible()
     await expectAccessible(page)
 
     await addresses.fill(till.endpoints.join(', '))
@@ -36,8 +36,8 @@ test(
     await save.click()
     await expect(page.getByText(/^After a restart: http/)).toBeVisible()
     await expectAccessible(page)
-    await page.getByRole('button', { name: 'Use this computer’s own' }).click()
-    await expect(page.getByText('It is also used after a restart.')).toBeVisible()
+    await page.getByRole('button', { name: 'Use local cluster' }).click()
+    await expect(page.getByText('This connection will also be used after a restart.')).toBeVisible()
     await page.close()
   },
 )

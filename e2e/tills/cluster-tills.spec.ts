@@ -20,20 +20,20 @@ test('an admin invites a till, which enters the code on its first screen and sel
     `--endpoints ${till.endpoints.join()}`,
   )
   await expectAccessible(page)
-  const news = page.getByRole('region', { name: 'What is new in this version', exact: true })
+  const news = page.getByRole('region', { name: 'New features', exact: true })
   await expect(news).toBeHidden()
   // A house that an earlier release set up has no level.
   const keys = connectTo(till.endpoints)
   try {
     const olderTill = await enrolOlderTill(keys)
     await keys.txn({ compare: [], success: [remove(keyspace.config.level.key())] })
-    await news.getByRole('button', { name: 'Switch on what is new…' }).click()
+    await news.getByRole('button', { name: 'Enable new features…' }).click()
     await keys.txn({ compare: [], success: [remove(olderTill)] })
   } finally {
     keys.close()
   }
-  await news.getByRole('button', { name: 'Switch on now' }).click()
-  await expect(news).toContainText('Everything is switched on.')
+  await news.getByRole('button', { name: 'Enable now' }).click()
+  await expect(news).toContainText('All features are enabled.')
   const code = await inviteOnLoopback(till, page)
   await expectAccessible(page)
 
@@ -62,11 +62,11 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await expectAccessible(page)
   await page.getByRole('button', { name: `Shut out ${id}`, exact: true }).click()
   await expect(page.getByRole('button', { name: `Shut out ${id}…` })).toBeHidden()
-  await expect(other.getByText('Selling is stopped: an admin shut this till out')).toBeVisible()
+  await expect(other.getByText('Sales have stopped: this till’s access has been revoked')).toBeVisible()
   await expectAccessible(other)
 
   await other.getByRole('button', { name: 'Enter a code' }).click()
-  await expect(other.getByText('An admin shut this till out.')).toBeVisible()
+  await expect(other.getByText('An admin has revoked this till’s access.')).toBeVisible()
   await expectAccessible(other)
   await field.fill(another)
   await field.press('Enter')

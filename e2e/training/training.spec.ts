@@ -21,7 +21,7 @@ test(
 
     await keyboard.press('F1')
     await askForTraining()
-    await expect(page.getByText('A sale is open in this window')).toBeVisible()
+    await expect(page.getByText('A sale is in progress in this window')).toBeVisible()
     await page.getByRole('button', { name: /^Close/ }).click()
     await expect(page.getByRole('dialog')).toBeHidden()
     await counter.pay.click()

@@ -33,12 +33,12 @@ test('a cashier gives one of four tickets back with a supervisor’s PIN: six ke
     .getByRole('checkbox', { name: /^Choose Floor/ })
     .first()
     .click()
-  await expect(orders.confirm).toContainText('Give back €16.00 in cash')
+  await expect(orders.confirm).toContainText('Refund €16.00 in cash')
   // The digits go to the PIN field although the focus is on the ticket.
   for (const digit of pin) await page.keyboard.press(digit)
   await expectAccessible(page)
   await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText('Give back €16.00 from the drawer.')
+  await expect(orders.acts.getByRole('status')).toContainText('Give the customer €16.00 from the drawer.')
   await expect(orders.timeline).toContainText('approved by Aoife Sexton')
 })
 
@@ -48,7 +48,7 @@ test(
   async ({ counter, till }) => {
     await setPin(till, pin)
     const { page, basket } = counter
-    const question = basket.getByRole('form', { name: 'A supervisor must approve this' })
+    const question = basket.getByRole('form', { name: 'Supervisor approval needed' })
     await counter.openEvent('The Salt Road')
     for (const key of ['2', 'F8']) await page.keyboard.press(key)
     await expect(basket.getByText(/^Row [A-Z]+, seat \d+$/)).toHaveCount(2)
@@ -84,7 +84,7 @@ test(
     await expect(lastSale).toContainText('€34.00')
     await lastSale.getByRole('button', { name: 'Correct cash' }).click()
     await page.keyboard.type('51')
-    await expect(basket.getByRole('form', { name: 'Cash really received' })).toContainText('€35.00')
+    await expect(basket.getByRole('form', { name: 'Actual cash received' })).toContainText('€35.00')
     await expectAccessible(page)
     await page.keyboard.press('Enter')
     await expect(lastSale).toContainText('€35.00')
@@ -98,7 +98,7 @@ test('a reservation is fetched by its name: the fifty is taken, and it is found 
   const { page } = counter
   await counter.openEvent(event)
   for (const key of ['F1', 'Control+Enter']) await page.keyboard.press(key)
-  await page.getByLabel('Who will collect it').fill('Zimmermann')
+  await page.getByLabel('Name for collection').fill('Zimmermann')
   await page.keyboard.press('Enter')
   const number = await counter.orderNumber()
   const orders = new OrdersPage(page)
@@ -106,7 +106,7 @@ test('a reservation is fetched by its name: the fifty is taken, and it is found 
   await orders.find('zimmermann')
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   await page.keyboard.press('Alt+t')
-  await expect(orders.acts).toContainText('Cash, exact')
+  await expect(orders.acts).toContainText('Exact cash')
   for (const digit of '50') await page.keyboard.press(digit)
   await expect(orders.acts.getByLabel('Cash received')).toHaveValue('50')
   await expect(orders.acts).toContainText('€34.00')

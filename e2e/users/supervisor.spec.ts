@@ -18,9 +18,9 @@ test(
     await page.keyboard.press('Shift+ArrowDown')
     await page.keyboard.press('Alt+p')
 
-    const form = page.getByRole('form', { name: 'Another price' })
+    const form = page.getByRole('form', { name: 'Override price' })
     await form.getByRole('button', { name: /Give free/ }).click()
-    await expect(form.getByText('Say why: the reason is kept with the order.')).toBeVisible()
+    await expect(form.getByText('Enter a reason. It is saved with the order.')).toBeVisible()
     await form.getByLabel('Reason').fill('Press')
     await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
     await form.getByLabel('PIN').fill('0000')
@@ -56,7 +56,7 @@ test(
     await expect(orders.confirm).toBeDisabled()
     await orders.acts.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
     await orders.acts.getByLabel('PIN').press('Enter')
-    await expect(orders.acts).toContainText('Type four to eight digits.')
+    await expect(orders.acts).toContainText('Enter four to eight digits.')
     await orders.acts.getByLabel('PIN').pressSequentially('1234', { delay: 100 })
     await page.keyboard.press('Enter')
     await expect(orders.acts.getByRole('alert')).toContainText('4 more tries before it is locked')
@@ -76,7 +76,7 @@ test(
     await setPin(till, '4711')
     const other = await openCounter(await startTill({ endpoints: till.endpoints }))
     const give = async ({ page }: typeof counter, pin: string) => {
-      const form = page.getByRole('form', { name: 'Another price' })
+      const form = page.getByRole('form', { name: 'Override price' })
       await form.getByLabel('PIN').fill(pin)
       await page.keyboard.press('Enter')
       return form.getByRole('alert')
@@ -84,7 +84,7 @@ test(
     for (const window of [counter, other]) {
       await window.openEvent('Night Freight')
       for (const key of ['F1', 'Alt+p']) await window.page.keyboard.press(key)
-      const form = window.page.getByRole('form', { name: 'Another price' })
+      const form = window.page.getByRole('form', { name: 'Override price' })
       await form.getByLabel('Reason').fill('Press')
       await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
     }

@@ -45,7 +45,7 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await expect(page.getByRole('main')).toContainText('Waiting list at T01')
   await page.goBack()
   await expect(row(/No answer/)).toBeChecked()
-  await expect(page.getByRole('button', { name: 'Offer to the next' })).toBeEnabled()
+  await expect(page.getByRole('button', { name: 'Offer to next' })).toBeEnabled()
   await keyboard.press('Alt+x')
   await keyboard.press('Alt+y')
   await expect(row(/Missed, no answer/)).toBeChecked()

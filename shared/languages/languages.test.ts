@@ -85,7 +85,7 @@ describe('a message of the core', () => {
   })
 
   it('is English on a page without a translation, and where its code is not known', () => {
-    const english = '/mnt/a $& b does not answer. etcdserver: too busy.'
+    const english = '/mnt/a $& b is unreachable. etcdserver: too busy.'
     expect([wordedIn(undefined, sent), wordedIn(de, { ...sent, code: 'later.release' })]).toEqual([
       english,
       english,
@@ -93,7 +93,7 @@ describe('a message of the core', () => {
   })
 
   it('stays as it is without a code, even if it reads like one that has', () => {
-    expect(wordedIn(de, 'It was called off.')).toBe('It was called off.')
+    expect(wordedIn(de, 'The task was cancelled.')).toBe('The task was cancelled.')
   })
 })
 

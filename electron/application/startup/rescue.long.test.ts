@@ -38,7 +38,7 @@ it('makes the nodes anew from a backup, where none of them has good data', async
   await expect(page.rescue.rebuild()).rejects.toMatchObject({
     code: 'RESCUE_FAILED',
     data: {
-      detail: { english: 'The data of every node on this computer is damaged. Restore a backup instead.' },
+      detail: { english: 'Every node on this computer has corrupt data. Restore a backup instead.' },
     },
   })
   await expect(page.rescue.backups({ folder: '/no/such/disk' })).rejects.toMatchObject({
@@ -71,7 +71,7 @@ it('makes the nodes anew from a backup, where none of them has good data', async
 
   rmSync(join(dataDir, 'etcd', 'node-1', 'data'), { recursive: true })
   await expect(createApp({ dataDir, nodes: 1, version: '0.0.0-test', log }).ready).rejects.toThrow(
-    'The data of all nodes on this computer is gone. Start the application without --headless',
+    'The data for all nodes on this computer is missing. Start the application without --headless',
   )
   const third = startAttended(dataDir)
   onTestFinished(() => third.app.close())

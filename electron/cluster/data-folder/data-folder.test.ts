@@ -262,7 +262,7 @@ describe('a data folder that cannot be used', () => {
       const error: unknown = await writeFile('/dev/full', 'x').catch((reason: unknown) => reason)
       expect(startFailure('/till', error)).toHaveProperty(
         'message',
-        'The disk with the data folder /till is full: free some space, then start again.',
+        'The disk containing the data folder /till is full. Free up some space, then try again.',
       )
       const other = Object.assign(new Error('listen EACCES'), { code: 'EACCES' })
       expect(startFailure('/till', other)).toBe(other)

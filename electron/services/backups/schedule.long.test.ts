@@ -190,7 +190,7 @@ it('tells a cluster that was restored by hand of the last good backup, which it 
 }, 60_000)
 
 it('says at its start that a restore came to nothing, and goes on saying so while backups are taken', async () => {
-  const undone = 'The application was closed before it was finished.'
+  const undone = 'The application was closed before the operation finished.'
   await start({
     undone,
     restart: () => Promise.reject(new Error('not asked for')),

@@ -175,7 +175,7 @@ describe('making room', () => {
     const memberID = BigInt(`0x${memberId}`).toString()
     await client.maintenance.alarm({ action: 'Activate', alarm: 'Corrupt', memberID })
     client.close()
-    const problem = 'The data of node-3 is damaged. Replace that node: the alarm goes with it.'
+    const problem = 'The data on node-3 is corrupt. Replace that node to clear the alarm.'
     expect(await open.run({ task: 'disarm' })).toMatchObject({
       phase: 'failed',
       problem: { english: problem },

@@ -37,7 +37,7 @@ describe('the form of a voucher', () => {
     const draft = { ...right, until: '2026-07-01T10:00' }
     const madeAt = (instant: string) => voucherProblems(draft, zone, 'EUR', Date.parse(instant))
     expect(madeAt('2026-07-01T08:59:00Z')).toEqual({})
-    expect(madeAt('2026-07-01T09:00:00Z')).toEqual({ until: 'This time has passed.' })
+    expect(madeAt('2026-07-01T09:00:00Z')).toEqual({ until: 'This time is in the past.' })
   })
 
   it('takes a set price of nothing: a free ticket', () => {

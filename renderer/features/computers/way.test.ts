@@ -44,14 +44,14 @@ it('draws the links to a silent computer as broken, whatever it last said', () =
 
 it.each([
   [1, 'Switch on Foyer or Office. One is enough.'],
-  [2, 'Switch on Foyer and Office. Selling then starts by itself.'],
+  [2, 'Switch on Foyer and Office. Sales will then start automatically.'],
 ])('names the computers to switch on when %i of two must be', (needed, says) => {
   const stop = { is: 'switch-on' as const, names: ['Foyer', 'Office'], needed }
   expect(stopWords({ topology: topologyOf('three', []), stop }, 'UTC').says).toBe(says)
 })
 
 it('says how to get back to safety after a replacement and after a take-over', () => {
-  expect(saferSentence(topologyOf('three', [leader, follower]))).toContain('Make it the main computer')
+  expect(saferSentence(topologyOf('three', [leader, follower]))).toContain('Make primary')
   const tookOver = topologyOf('one', [leader, { role: 'till', isOn: false, name: 'Old' }], { isShared: true })
-  expect(saferSentence(tookOver)).toBe('Switch on Old, or replace what is broken.')
+  expect(saferSentence(tookOver)).toBe('Switch on Old, or replace any computer that has failed.')
 })

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { closesHint, typedMinutes } from './field-kinds'
 
 it('names the close that an empty field stands for', () => {
-  expect(closesHint([{ end: '' }])).toBe('Empty: half an hour after the start')
-  expect(closesHint([{ end: '2026-12-01T22:00' }])).toBe('Empty: when it ends')
+  expect(closesHint([{ end: '' }])).toBe('Default: 30 minutes after the start')
+  expect(closesHint([{ end: '2026-12-01T22:00' }])).toBe('Default: when the event ends')
   expect(closesHint([{ end: '2026-12-01T22:00' }, {}])).toMatch(/when it ends.*half an hour/)
 })
 

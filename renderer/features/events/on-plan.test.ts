@@ -53,7 +53,7 @@ describe('the form of an event in a hall', () => {
       })['area.0.capacity']
     expect([problem(110), problem(109), problem(109, draft.areas)]).toEqual([
       undefined,
-      '110 places in all, but the hall is licensed for 109.',
+      'The total capacity is 110, but the hall is licensed for 109.',
       undefined,
     ])
   })

@@ -38,7 +38,7 @@ describe('what the counter tells of printing', () => {
     expect(printingText.title(job())).toBe('2 tickets printed · T01-000007')
     expect(printingText.title(job({ state: 'printing', printed: 1 }))).toBe('Printing 2 of 2 · T01-000007')
     expect(printingText.title(job({ state: 'unsure', printed: 1 }))).toBe(
-      'One item of T01-000007 may already be printed',
+      'One item for T01-000007 may already have been printed',
     )
     expect(printingText.detail(job({ state: 'failed', problem: 'off' }))).toBe(
       'The printer is off or not connected.',

@@ -54,7 +54,7 @@ describe('putting a basket aside', () => {
     expect(asked).toHaveLength(3)
     expect(new Set(asked.map(input => JSON.stringify(input))).size).toBe(1)
     expect(till.getState().basketId).toBeUndefined()
-    expect(notices.map(notice => notice?.what)).toEqual(['The basket has been put aside for Ines.'])
+    expect(notices.map(notice => notice?.what)).toEqual(['The basket has been parked for Ines.'])
   })
 
   it('says so where the hold had run out before', async () => {

@@ -150,7 +150,7 @@ describe('an exchange', () => {
     await not.settle(cash)
     expect(not.now().exchange?.stands).toEqual({ is: 'choosing' })
     expect(not.notices.at(-1)).toMatchObject({
-      what: 'The exchange did not go through: this is certain.',
+      what: 'The exchange did not go through.',
       next: expect.stringContaining('Give the €20.00 cash back.'),
     })
     // No delayed copy of the first step can take effect now, so the retry has a new id.

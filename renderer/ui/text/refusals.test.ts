@@ -164,7 +164,7 @@ describe('the sentence for a refusal', () => {
     const free = { eventId: 'e1', areaId: 'stalls', slot: 10 }
     const next = (data: RefusalData<'HOLD_EXPIRED'>) =>
       refusalSentence(new Refusal('HOLD_EXPIRED', data)).next
-    expect(next({ stillFree: [free], gone: [] })).toBe('All of them are still free: hold them again.')
+    expect(next({ stillFree: [free], gone: [] })).toBe('They are all still available, so you can hold them again.')
     expect(next({ stillFree: [free], gone: [taken] })).toMatch(
       /^1 of them can be held again\. Row F, seat 9 is held/,
     )

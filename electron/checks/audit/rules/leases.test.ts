@@ -30,7 +30,7 @@ it('finds baskets and holds on a lease that is over', () => {
     {
       rule: 'lease-over',
       keys: ['basket:T01:dead', 'claim:e:a:000007'],
-      detail: 'lease 100 is over, and they are still there',
+      detail: 'lease 100 has expired, but these keys still exist',
     },
   ])
   expect(violations.map(({ message }) => wordedIn(catalogues.de, message))).toEqual([

@@ -100,23 +100,23 @@ describe('the money of an order', () => {
   })
 
   it.each<[what: string, fields: Partial<Order>, broken: string]>([
-    ['a sale paid short', { payments: [payment(39_99)] }, 'order-paid: 3999 taken for a total of 4000'],
+    ['a sale paid short', { payments: [payment(39_99)] }, 'order-paid: 3999 was paid, but the total is 4000'],
     [
       'a sale paid twice',
       { payments: [payment(40_00), payment(40_00)] },
-      'order-paid: 8000 taken for a total of 4000',
+      'order-paid: 8000 was paid, but the total is 4000',
     ],
     [
       'a reservation paid beyond its total',
       { status: 'reserved', payments: [payment(41_00)] },
-      'order-paid: 4100 taken, and 4000 due',
+      'order-paid: 4100 was paid, but only 4000 is due',
     ],
     [
       'a release that kept money',
       { status: 'released', refunds: [refund(1_00)] },
-      'order-paid: released, and 3900 was kept',
+      'is order-paid: released, but 3900 has not been refunded',
     ],
-    ['a void order that kept money', { status: 'void' }, 'order-paid: void, and 4000 was kept'],
+    ['a void order that kept money', { status: 'void' }, 'is order-paid: void, but 4000 has not been refunded'],
     [
       'a discount that the total forgot',
       { discounts: [{ name: 'Friend', amountMinor: 1_00 }] },

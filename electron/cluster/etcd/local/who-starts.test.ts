@@ -44,7 +44,7 @@ describe('which nodes start', () => {
     expect(() => starting(nodes)).toThrow(
       new LocalClusterFailure(
         'data-lost',
-        'Only with 2 of 3 nodes intact it is certain that no sale is missing: node-1 is intact, node-2 has no data, node-3 has an older copy of its data.',
+        'At least 2 of 3 nodes must be intact to guarantee that no sales are missing. Currently, node-1 is intact, node-2 has no data, node-3 has an older copy of its data.',
       ),
     )
   })
@@ -57,9 +57,9 @@ describe('which nodes start', () => {
 
   it('founds nothing over a house whose data is gone', () => {
     const nothing = [1, 2, 3].map(n => found(n, undefined, undefined))
-    expect(() => starting(nothing, true)).toThrow('The data of all nodes on this computer is gone.')
+    expect(() => starting(nothing, true)).toThrow('The data for all nodes on this computer is missing.')
     const noted = [1, 2, 3].map(n => found(n, 500, undefined))
-    expect(() => starting(noted, false)).toThrow('The data of all nodes on this computer is gone.')
+    expect(() => starting(noted, false)).toThrow('The data for all nodes on this computer is missing.')
   })
 
   it('does not count one that came to the cluster and has no vote yet', () => {

@@ -85,7 +85,7 @@ it('ends with 1 and names what is wrong, at the revision that was asked for', as
   ])
   const told = await audit(connection)
   expect(told.status).toBe(1)
-  expect(told.out.join('\n')).toContain('unreadable-value: Every value is JSON in the shape of its kind.')
+  expect(told.out.join('\n')).toContain('unreadable-value: Every value must be valid JSON in the format expected for its key.')
 })
 
 it('asks every running terminal what it shows, and compares', async () => {

@@ -41,7 +41,7 @@ it('says rule by rule what is wrong, with its keys, and does not fill the screen
   ]
   const lines = reportLines({ ...result, violations })
   expect(lines).toContain('23 violations of 2 rules:')
-  expect(lines).toContain('capacity: No area has more claims than its capacity.')
+  expect(lines).toContain('capacity: The number of claims in an area must not exceed its capacity.')
   expect(lines).toContain('  area:e:19: too many')
   expect(lines).not.toContain('  area:e:20: too many')
   expect(lines).toContain('  … and 2 more; --json shows all')

@@ -70,7 +70,7 @@ it('says of every question how much it looked at, and keeps that while the next 
       {
         topic: 'orders',
         keys: [seatedKey, seatKey(1)],
-        sentence: { english: 'Every place that a basket or an order keeps has a claim.' },
+        sentence: { english: 'Every seat in a basket or order must have a claim.' },
         detail: { code: 'finding.noClaim', data: [seatKey(1)] },
       },
     ],

@@ -269,7 +269,7 @@ describe('a receipt', () => {
       sumsOf(
         refunds.map(own => (own.method === 'card' ? { ...own, status: 'due', receipt: undefined } : own)),
       ),
-    ).toEqual([{ name: 'Still due back, card', amount: '−€48.00' }])
+    ).toEqual([{ name: 'Refund still due, card', amount: '−€48.00' }])
   })
 
   it('of an exchange’s refund names the ticket that came back and the new one', () => {

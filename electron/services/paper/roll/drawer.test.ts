@@ -159,7 +159,7 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
     ]),
     Tax: [
       ...['Rate 7 %', 'Before tax €1,794.38', 'Tax €125.62', 'Gross €1,920.00'],
-      'Tax in the gross sum: €125.61. Rounding on the receipts: €0.01.',
+      'Tax calculated on the gross total: €125.61. Rounding on receipts: €0.01.',
       ...['Rate 19 %', 'Before tax €33.61', 'Tax €6.39', 'Gross €40.00'],
     ],
     Tickets: [
@@ -169,7 +169,7 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
       '1 Tickets returned −€30.00',
       'Printed again 1',
     ],
-    'Gift cards: owed, not earned': ['2 Sold €100.00', '1 Redeemed −€40.00', 'Change in what is owed €60.00'],
+    'Gift card liability': ['2 Sold €100.00', '1 Redeemed −€40.00', 'Change in what is owed €60.00'],
     Cash: expect.arrayContaining(['Expected €520.00', 'Difference, short −€5.00', 'To the safe €365.00']),
     'Notes and coins': ['10 €50.00 €500.00', '3 €5.00 €15.00'],
     Counts: expect.arrayContaining([

@@ -40,7 +40,7 @@ export const harmless: [what: string, plant: (business: Business) => Op[]][] = [
     ],
   ],
   [
-    'an order of which one place was given back',
+    'an order of which one place was refunded',
     b => [
       edited(b, b.seated, { 'refunds.0': refundOf([1], 4) }),
       remove(seatKey(1)),

@@ -20,10 +20,10 @@ const status = (phase: TerminalStatus['phase'], silent: string[] = []): Terminal
 
 it('tells of a node that fell silent, and that selling goes on', () => {
   expect(happened(status('selling'), status('selling', ['b']))).toEqual([
-    { about: 'http://b:1', tone: 'warn', says: 'b does not answer. You can keep selling.' },
+    { about: 'http://b:1', tone: 'warn', says: 'b is unreachable. You can keep selling.' },
   ])
   expect(happened(status('selling', ['b']), status('selling'))).toEqual([
-    { about: 'http://b:1', tone: 'ok', says: 'b answers again.' },
+    { about: 'http://b:1', tone: 'ok', says: 'b is back online.' },
   ])
 })
 
@@ -47,7 +47,7 @@ it('tells once what is found with a node, while its figures change', () => {
     }
   }
   expect(happened(status('selling'), slow(700))).toMatchObject([
-    { tone: 'warn', says: 'The disk of a, b and c takes 700\u00a0ms for a write' },
+    { tone: 'warn', says: 'Disk writes on a, b and c are taking 700 ms' },
   ])
   expect(happened(slow(700), slow(800))).toEqual([])
 })
@@ -62,9 +62,9 @@ it('believes the computers, not one unanswered question to a node', () => {
   expect(happened(status('selling'), status('electing', ['b']), true)).toEqual([])
   const [well, dead] = [true, false].map(isOn => topologyOf('copy', [leader, { ...copy, isOn }]))
   expect(happenedToComputers(well, dead)).toMatchObject([
-    { says: 'Foyer does not answer. You can keep selling.' },
+    { says: 'Foyer is unreachable. You can keep selling.' },
   ])
-  expect(happenedToComputers(dead, well)).toMatchObject([{ says: 'Foyer answers again.' }])
+  expect(happenedToComputers(dead, well)).toMatchObject([{ says: 'Foyer is back online.' }])
 })
 
 it('tells nothing of nodes that pause while room is made', () => {

@@ -33,7 +33,7 @@ describe('can we sell?', () => {
   it('rests on a write that was confirmed', () => {
     expect(canSell(health(), 'selling', now)).toMatchObject({
       value: 'Yes',
-      evidence: 'A test write was confirmed in 4\u00a0ms, 2\u00a0s ago.',
+      evidence: 'A test write took 4 ms (2 s ago).',
     })
   })
 
@@ -67,11 +67,11 @@ describe('is there a spare?', () => {
     const nodes = ['a', 'b', 'c'].map(name => node(name, { computer: 'here' }))
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 1 } }))).toMatchObject({
       value: '1 node',
-      evidence: 'No spare computer: all 3 nodes run on one. If it stops, selling stops.',
+      evidence: 'All 3 nodes run on one computer. Sales stop if it fails.',
     })
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 1 } }), 'T01')).toMatchObject({
       value: '1 node',
-      evidence: 'No spare computer. If T01 stops or is closed, selling stops.',
+      evidence: 'No spare computer. Sales stop if T01 fails or is closed.',
     })
   })
 
@@ -171,7 +171,7 @@ describe('what is to be done', () => {
       const items = toDo(health({ space, nodes: [first, node('b'), silent('c')] }), 'selling', nothing)
       expect(items.map(({ next, task, page }) => [next, task?.task ?? page])).toEqual([
         [expect.any(String), 'start'],
-        ['Make room as soon as all nodes answer. No sale is deleted.', undefined],
+        ['Reclaim space as soon as all nodes are reachable. No sales are deleted.', undefined],
       ])
     }
   })
@@ -187,7 +187,7 @@ describe('what is to be done', () => {
       return health({ space: { ...space, ...more } })
     }
     expect(toDo(filling(160, 7), 'selling', nothing)).toMatchObject([
-      { says: 'At this pace the house’s storage is full in 160 days', task: { task: 'make-room' } },
+      { says: 'At this rate, the venue’s storage will be full in 160 days', task: { task: 'make-room' } },
     ])
     expect(howLongSpace(filling(160, 7))).toMatchObject({ value: '160 days', tone: 'warn' })
     expect(toDo(filling(160, 7, { endsWithDisk: true }), 'selling', nothing)[0]?.next).toMatch(

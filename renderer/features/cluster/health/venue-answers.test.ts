@@ -21,7 +21,7 @@ it('does not reassure while the only copy is on a silent computer', () => {
     stop: { is: 'switch-on', names: ['Office'], needed: 1 },
   })
   expect(inComputers(ofNodes, topology, 'UTC')).toMatchObject({
-    sells: { value: 'No', evidence: 'Switch on Office. Selling then starts by itself.' },
-    backup: { tone: 'warn', evidence: 'It may lie only on Office.' },
+    sells: { value: 'No', evidence: 'Switch on Office. Sales will then start automatically.' },
+    backup: { tone: 'warn', evidence: 'It may be stored only on Office.' },
   })
 })

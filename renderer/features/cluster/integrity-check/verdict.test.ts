@@ -3,11 +3,11 @@ import { verdictOf } from './verdict'
 
 it('is not that everything is in order while a till did not say what it shows', () => {
   const terminals = { same: ['T01'], differ: [], silent: [] as string[] }
-  expect(verdictOf({ found: {}, terminals }).says).toBe('Everything is in order')
-  expect(verdictOf({ found: {} }).says).toBe('The data is in order, but the tills were not asked')
+  expect(verdictOf({ found: {}, terminals }).says).toBe('No problems found')
+  expect(verdictOf({ found: {} }).says).toBe('No problems found in the data, but the tills were not checked')
   const silent = ['T02', 'T03']
   expect(verdictOf({ found: {}, terminals: { ...terminals, silent } }).says).toBe(
-    'The data is in order, but 2 tills did not answer',
+    'No problems found in the data, but 2 tills did not respond',
   )
   expect(verdictOf({ found: { money: 2 }, terminals: { ...terminals, silent } }).says).toBe(
     '2 things are not in order',
@@ -19,7 +19,7 @@ it('warns while a restore waits for somebody, and only names the gaps that stay 
   const gaps = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 6, to: 6 }], strayCash: [] }
   expect(verdictOf({ ...integrityCheck, leftOpen: { ...gaps, conflicts: 1 } }).ink).toBe('text-warn')
   expect(verdictOf({ ...integrityCheck, leftOpen: gaps })).toMatchObject({
-    says: 'In order, apart from the gaps of a restore',
+    says: 'No problems found, apart from gaps left by a restore',
     ink: 'text-ok',
   })
 })

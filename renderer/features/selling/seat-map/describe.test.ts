@@ -49,14 +49,14 @@ describe('describeSeat', () => {
 
   it('names the till that holds a seat, also when it is this one in another window', () => {
     expect(describeSeat(facts(), 1)).toMatchObject({ state: 'Held by T02', till: 'T02' })
-    expect(describeSeat(facts(), 2).state).toBe('Held in another window of this till')
+    expect(describeSeat(facts(), 2).state).toBe('Held in another window on this till')
   })
 
   it('tells reserved, sold and blocked apart', () => {
     expect([3, 4, 5].map(index => describeSeat(facts(), index).state)).toEqual([
       'Reserved',
       'Sold',
-      'Held by the house',
+      'Held by the venue',
     ])
   })
 

@@ -18,7 +18,7 @@ const ofStep = (isDone: boolean, saleSummary: Partial<SaleSummary>) =>
     { id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...saleSummary } },
     'UTC',
   )
-const again = 'The order is as it was: do it again there.'
+const again = 'The order has not changed. Open it and try again.'
 
 onTheDay('2026-11-20')
 
@@ -47,7 +47,7 @@ describe('of a sale that was not made', () => {
     expect(ofSale()).toEqual({
       about: [],
       giveBack: [],
-      notes: ['If the customer paid, give the money back.'],
+      notes: ['If the customer paid, return their money.'],
     })
   })
 })
@@ -71,7 +71,7 @@ describe('of a step on an order', () => {
   })
 
   it('that was carried out, the refund and the change are handed out', () => {
-    const notes = ['Only if you have not given it already.']
+    const notes = ['Skip this if you have already handed it over.']
     expect(ofStep(true, refund)).toMatchObject({ giveBack: ['Give back €14.00'], notes })
     expect(ofStep(true, { action: 'exchange' })).toMatchObject({ giveBack: ['Give back €2.00'], notes })
     expect(ofStep(true, { ...refund, back: [] })).toMatchObject({ giveBack: [], notes: [] })
@@ -85,7 +85,7 @@ describe('of a step on an order', () => {
     const paid = [{ method: 'card' as const, amountMinor: 5_00 }]
     expect(ofStep(false, { action: 'exchange', paid })).toMatchObject({
       giveBack: [],
-      notes: ['If the card was charged, answer the open card payment.', again],
+      notes: ['If the card was charged, resolve the pending card payment.', again],
     })
   })
 })

@@ -14,7 +14,7 @@ import { SignInPage } from './pages/sign-in-page'
 interface TestFixtures {
   /** Starts a further till; it ends with the test. */
   startTill(options: TillOptions): Promise<Till>
-  /** A window of the worker's till with the demonstration's cashier signed in. */
+  /** A window of the worker's till with the demo's cashier signed in. */
   counter: CounterPage
   /** Closes the test's windows after it. A window whose till has ended would go on calling it for the rest of the run. */
   closedWindows: undefined
@@ -27,9 +27,9 @@ interface WorkerFixtures {
   launch(options: TillOptions & { dataDir: string }): Promise<Till>
   /** The nodes of `till`. A spec that needs more says `test.use({ nodes: 3 })`, and gets a worker of its own. */
   nodes: 1 | 3
-  /** A till with the demonstration house on an embedded cluster of its own, shared by the specs of a worker. */
+  /** A till with the demo venue on an embedded cluster of its own, shared by the specs of a worker. */
   till: Till
-  /** The demonstration house on one node, for the specs that need a house of their own. */
+  /** The demo venue on one node, for the specs that need a venue of their own. */
   demoFolder: FilledFolder
 }
 

@@ -34,7 +34,7 @@ test(
 )
 
 test(
-  'a new computer restores the house from its first screen, and leads to what is left',
+  'a new computer restores the venue from its first screen, and leads to what is left',
   inSoak,
   async ({ startTill }) => {
     test.slow()

@@ -35,7 +35,7 @@ test(
   },
 )
 
-test('the demonstration house is one press away on an empty cluster', async ({ startTill }) => {
+test('the demo venue is one press away on an empty cluster', async ({ startTill }) => {
   const till = await startTill({ nodes: 1 })
   const page = await till.openWindow()
   await page.getByRole('button', { name: 'Load demo venue' }).click({ timeout: 60_000 })

@@ -13,7 +13,7 @@ test(
   'the first five minutes, by mouse: a card, a sale, a second cashier, and each role',
   journey,
   async ({ startTill }) => {
-    // A till of its own, because the second cashier leaves a terminal, a user and a Z report in the house.
+    // A till of its own, because the second cashier leaves a terminal, a user and a Z report in the venue.
     const till = await startTill({ demo: true, nodes: 1 })
     const page = await till.openWindow()
     const errors: string[] = []

@@ -5,7 +5,7 @@ import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
 test(
-  'the demonstration opens on its past, and tells its PIN until that is changed',
+  'the demo opens on its past, and tells its PIN until that is changed',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })

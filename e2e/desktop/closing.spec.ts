@@ -121,7 +121,7 @@ test('a shutdown does not wait for an answer to the question', desktop, async ({
 })
 
 test(
-  'the audience’s window ends with its window, and asks first if other tills sell through it',
+  'the kiosk ends with its window, and asks first if other tills sell through it',
   desktopInSoak,
   async ({ startTill }) => {
     const foyer = await startTill({ nodes: 1, demo: true, isWindow: true, endsWithLastWindow: true })

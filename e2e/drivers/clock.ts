@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill'
 import { type Clock, systemClock } from '../../electron/platform/clock'
 import type { TillOptions } from './till'
 
-/** The last time that it was half past eight in the evening in the demonstration house. */
+/** The last time that it was half past eight in the evening in the demo venue. */
 function lastEveningMs(): number {
   const here = Temporal.Now.zonedDateTimeISO('Europe/Dublin')
   const today = here.withPlainTime('20:30')

@@ -4,7 +4,7 @@ import { ManagePage } from '../pages/manage-page'
 import { demoPassword } from '../pages/sign-in-page'
 import type { Till } from './till'
 
-/** The demonstration's manager chooses a PIN on a window of their own. */
+/** The demo's manager chooses a PIN on a window of their own. */
 export async function setPin(till: Till, pin: string): Promise<void> {
   const { page } = await openCounter(till, 'manager')
   await new ManagePage(page).open('Your PIN')

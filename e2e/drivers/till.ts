@@ -30,7 +30,7 @@ export interface TillOptions {
   /** Without endpoints, the till starts its own cluster. */
   endpoints?: string[]
   demo?: boolean
-  /** Its pages are the audience's window. */
+  /** Its pages are the kiosk. */
   isWindow?: boolean
   /** The data folder of an earlier till, to restart that till. */
   dataDir?: string

@@ -7,7 +7,7 @@ import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'a postponement marks the buyers with an address, once the house has a mail server',
+  'a postponement marks the buyers with an address, once the venue has a mail server',
   inSoak,
   async ({ startTill }) => {
     await using server = createServer(socket => socket.destroy()).listen(0, '127.0.0.1')

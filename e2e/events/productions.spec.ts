@@ -9,7 +9,7 @@ test(
   journey,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1 })
-    // A house that has had a till of an earlier release does not rise by itself.
+    // A venue that has had a till of an earlier release does not rise by itself.
     const keys = connectTo(till.endpoints)
     await enrolOlderTill(keys).finally(() => keys.close())
     const page = await till.openWindow()

@@ -12,7 +12,7 @@ const sectionWidth = seatsOfRow + 3
 const tierDepth = rowsOfSection * rowStep + 6
 const zones = ['a', 'b', 'c', 'd']
 
-/** A house of `seatCount` numbered seats: curved sections of five hundred round a stage, three in five seats sold. */
+/** A venue of `seatCount` numbered seats: curved sections of five hundred round a stage, three in five seats sold. */
 export function arenaVenue(seatCount: number): Inventory {
   const sections = arenaSections(Math.ceil(seatCount / seatsOfSection))
   return {

@@ -2,7 +2,7 @@ import { temporaryDataDir } from '../drivers/till'
 import { CounterPage } from '../pages/counter-page'
 import { startPlainDesktop } from './plain-desktop'
 
-/** Runs `measure` at the counter of a new demonstration in Electron, once its reports have caught up. */
+/** Runs `measure` at the counter of a new demo in Electron, once its reports have caught up. */
 export async function atCounter<T>(measure: (counter: CounterPage, pid: number) => Promise<T>): Promise<T> {
   const folder = await temporaryDataDir()
   try {

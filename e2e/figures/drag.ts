@@ -15,7 +15,7 @@ const drags = 5
 /** After this time the page has drawn, checked and saved an edit. */
 const restMs = 3_000
 
-/** Drags sections of a 50,000-seat house in the editor, at a till with its own cluster. */
+/** Drags sections of a 50,000-seat venue in the editor, at a till with its own cluster. */
 export async function measureDrag(say: (line: string) => void): Promise<Figure[]> {
   const browser = await launchBrowser()
   const folder = await temporaryDataDir()

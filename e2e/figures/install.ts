@@ -1,5 +1,5 @@
 /**
- * `npm run figures:install` times the way from the .deb in `dist` to a sale in the demonstration, as an ordinary user. Then it
+ * `npm run figures:install` times the way from the .deb in `dist` to a sale in the demo, as an ordinary user. Then it
  * removes the package, installs it again, and counts the orders. It needs root, and leaves the package removed.
  */
 import { execFileSync, spawn } from 'node:child_process'

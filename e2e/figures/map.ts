@@ -21,7 +21,7 @@ const singleChanges = 200
 const warmUp = 60
 const clicks = 25
 
-/** Measures the seat map of the built page in a real browser, on a house that is played back without a cluster. */
+/** Measures the seat map of the built page in a real browser, on a venue that is played back without a cluster. */
 export async function measureMap(say: (line: string) => void): Promise<Figure[]> {
   const browser = await launchBrowser()
   try {
@@ -81,7 +81,7 @@ export async function measureMap(say: (line: string) => void): Promise<Figure[]>
   }
 }
 
-/** Runs the map's own modules in a page of the browser, one house after another. */
+/** Runs the map's own modules in a page of the browser, one venue after another. */
 async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
   const built = await build({
     configFile: false,
@@ -143,7 +143,7 @@ async function measureSize(browser: Browser, seats: number, inFull: boolean, say
   }
 }
 
-/** Opens the house. The time begins when the page's socket is open, and ends when seats can be chosen and are drawn. */
+/** Opens the venue. The time begins when the page's socket is open, and ends when seats can be chosen and are drawn. */
 async function openPage(browser: Browser, terminal: RecordedTerminal) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 } })
   const page = await context.newPage()
@@ -278,7 +278,7 @@ async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal,
   return Math.max(...trace.tasks.map(({ ms }) => ms))
 }
 
-/** Heap bytes per seat: compares a house of 50,000 seats with a house of 500, after garbage collection. */
+/** Heap bytes per seat: compares a venue of 50,000 seats with a venue of 500, after garbage collection. */
 async function bytesASeat(browser: Browser): Promise<number> {
   const heapOf = async (seats: number) => {
     await using terminal = await startRecordedTerminal(arenaVenue(seats))

@@ -8,7 +8,7 @@ import { flagsOf } from '../drivers/till'
 
 const patienceMs = 180_000
 
-/** The demonstration in Electron, on three nodes, with its sign-in on the screen. */
+/** The demo in Electron, on three nodes, with its sign-in on the screen. */
 export interface PlainDesktop extends AsyncDisposable {
   page: Page
   pid: number

@@ -8,9 +8,9 @@ import { servePages } from '../../electron/application/router/serve'
 import { pageFiles } from '../../electron/application/web/serving/page-files'
 import { startBrowserHost } from '../../electron/hosts/browser'
 
-/** A fake terminal that serves the built page a house and its changes, without a cluster. */
+/** A fake terminal that serves the built page a venue and its changes, without a cluster. */
 export interface RecordedTerminal extends AsyncDisposable {
-  /** The URL that opens the page with the house on the screen. */
+  /** The URL that opens the page with the venue on the screen. */
   readonly address: string
   /** Sends a change to every page. */
   play(change: InventoryChange): void

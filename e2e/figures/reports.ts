@@ -19,7 +19,7 @@ type Say = (line: string) => void
 const lastDay = '2025-12-31'
 const patienceMs = 20 * 60_000
 
-/** Fills a house with five years of orders, and times every view of the reports from its click until it is drawn. */
+/** Fills a venue with five years of orders, and times every view of the reports from its click until it is drawn. */
 export async function measureReports(orders: number, runs: number, say: Say): Promise<Figure[]> {
   await using cluster = await startCluster()
   const running = new Running()
@@ -44,7 +44,7 @@ export async function measureReports(orders: number, runs: number, say: Say): Pr
   }
 }
 
-/** A smaller house has fewer events and customers too. */
+/** A smaller venue has fewer events and customers too. */
 async function populate({ endpoints }: TestCluster, orders: number, dataDir: string): Promise<void> {
   const scaled = (full: number, least: number) => Math.max(least, Math.round((full * orders) / 142_000))
   const flags = {

@@ -14,7 +14,7 @@ const [loaded, compiled] = [50, 200]
 const betweenKeysMs = 20
 /** The till takes a quicker Enter behind F9 for a slip. */
 const chargeMs = 750
-/** No house of the demonstration has more rows. */
+/** No venue of the demo has more rows. */
 const mostRows = 200
 /** Not today's events, whose sale may close during the run. Each has at least 500 standing places left. */
 const standing = ['The Big Céilí', 'Glasshouse Riot', 'Amara Diallo & the Slow Trains']

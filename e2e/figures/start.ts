@@ -3,7 +3,7 @@ import type { Figure } from './figure'
 import { startPlainDesktop } from './plain-desktop'
 import { quantile } from './statistics'
 
-/** Starts the demonstration in `runs` empty folders, and again in each of them once it is filled. */
+/** Starts the demo in `runs` empty folders, and again in each of them once it is filled. */
 export async function measureStart(runs: number, say: (line: string) => void): Promise<Figure[]> {
   const first: number[] = []
   const filled: number[] = []

@@ -16,7 +16,7 @@ const field = (page: Page, name: string) => page.getByRole('textbox', { name, ex
 const lines = (page: Page) => field(page, 'Description of the hall')
 
 test(
-  'a new house types its 314 places and its studio, puts both on sale, and sells',
+  'a new venue types its 314 places and its studio, puts both on sale, and sells',
   journey,
   async ({ startTill }) => {
     const page = await (await startTill({ nodes: 1 })).openWindow()
@@ -70,7 +70,7 @@ test(
     )
     await expect(page.getByRole('button', { name: /Cash, exact.*76\.00/ })).toBeEnabled()
     await keys.press('Enter')
-    // A new house takes no cash without a shift.
+    // A new venue takes no cash without a shift.
     await expect(page.getByLabel('Float')).toBeFocused()
     await keys.press(...'100', 'Enter')
     await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()

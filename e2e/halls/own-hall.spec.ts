@@ -20,7 +20,7 @@ const prices = [
 ]
 
 test(
-  'the counter sells a house’s own hall: parties, groups, restricted views, held-back seats and a new plan',
+  'the counter sells a venue’s own hall: parties, groups, restricted views, held-back seats and a new plan',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })

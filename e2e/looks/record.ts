@@ -1,4 +1,4 @@
-/** `npm run gallery:record` asks a real till of the demonstration house what the gallery's screens need. */
+/** `npm run gallery:record` asks a real till of the demo venue what the gallery's screens need. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'

@@ -2,7 +2,7 @@ import type { Random } from '../../electron/services/demo/venue/random'
 import { firstNames, surnames } from './names'
 import { doesOf, type Press } from './press'
 
-/** The PIN of the house's manager. */
+/** The PIN of the venue's manager. */
 export const supervisorPin = '4711'
 
 /** Stands for a name, a code or a sum that is drawn for each walk. */

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-/** The audience's window, used with a finger. It counts the touches. */
+/** The kiosk, used with a finger. It counts the touches. */
 export class AudiencePage {
   readonly basket: Locator
   readonly cards: Locator

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import type { Till, WindowOptions } from '../drivers/till'
 import { type DemoRole, SignInPage } from './sign-in-page'
 
-/** A further window of `till`, with somebody of the demonstration house signed in. */
+/** A further window of `till`, with somebody of the demo venue signed in. */
 export async function openCounter(
   till: Till,
   role: DemoRole = 'cashier',

@@ -71,7 +71,7 @@ export class HallEditorPage {
   }
 }
 
-/** Opens the editor on the empty plan of a new hall, in a window of a till with the demonstration. */
+/** Opens the editor on the empty plan of a new hall, in a window of a till with the demo. */
 export async function openNewHall(till: Till, name: string): Promise<HallEditorPage> {
   const page = await till.openWindow()
   // The map then moves at once, so that a seat is where it was just seen.

@@ -36,7 +36,7 @@ export class ManagePage {
     await this.open('Events')
     await this.page.getByRole('button', { name: 'New event' }).click()
     await this.page.getByLabel('Name', { exact: true }).fill(event.name)
-    // The house may have a hall, which is then chosen already.
+    // The venue may have a hall, which is then chosen already.
     const hall = this.page.getByRole('combobox', { name: 'Hall', exact: true })
     if (await hall.isVisible()) await hall.selectOption('')
     await this.page.getByLabel('Type', { exact: true }).fill('Club')

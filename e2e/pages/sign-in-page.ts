@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 
-/** Users of the demonstration house, by role. */
+/** Users of the demo venue, by role. */
 const demoUsername = { cashier: 'nora', manager: 'aoife', admin: 'fergal' }
 
 export const demoPassword = { cashier: 'quayside', manager: 'saltroad', admin: 'lighthouse' }
@@ -17,14 +17,14 @@ export class SignInPage {
     })
   }
 
-  /** Signs a user of the demonstration in through the form, which stays on the screen that the address names. */
+  /** Signs a user of the demo in through the form, which stays on the screen that the address names. */
   async signInAs(role: DemoRole): Promise<void> {
     await this.ready()
     await this.signIn(demoUsername[role], demoPassword[role])
     await expect(this.page.getByRole('navigation', { name: 'Screens' })).toBeVisible({ timeout: 30_000 })
   }
 
-  /** Signs in with the demonstration's bar hidden, so that the screens are those of a real house. */
+  /** Signs in with the demo's bar hidden, so that the screens are those of a real venue. */
   async signIn(username: string, password: string): Promise<void> {
     await this.page.evaluate(() => sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden'))
     await this.page.getByLabel('Username').fill(username)

@@ -9,7 +9,7 @@ async function shownBy(page: Page, act: () => Promise<unknown>) {
   return { name, pages: bytes.toString('latin1').match(/\/Type \/Page\b/g)?.length }
 }
 
-test('a customer wants the tickets by e-mail: one key opens them as a document', async ({ counter }) => {
+test('a customer wants the tickets by email: one key opens them as a document', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
   for (const key of ['F1', 'F1', 'Enter']) await page.keyboard.press(key)

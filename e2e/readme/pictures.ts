@@ -5,9 +5,9 @@ import { startDesktopTill } from '../drivers/desktop'
 import { temporaryDataDir } from '../drivers/till'
 import { CounterPage } from '../pages/counter-page'
 
-/** `npm run pictures`: takes the pictures of resources/readme in the Electron window, in a new demonstration. */
+/** `npm run pictures`: takes the pictures of resources/readme in the Electron window, in a new demo. */
 const folder = join(import.meta.dirname, '..', '..', 'resources', 'readme')
-/** A quarter to six in the house, when all of today's performances are still to come. */
+/** A quarter to six in the venue, when all of today's performances are still to come. */
 const clockShiftMs = eveningShiftMs - 165 * 60_000
 const patiently = { timeout: 180_000 }
 

@@ -152,7 +152,7 @@ test('the figures of the previous filter are faint, and cannot be exported under
   await page.close()
 })
 
-test('a seat of the house says when it was sold, and a screen reader hears it', async ({ till }) => {
+test('a seat of the venue says when it was sold, and a screen reader hears it', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()

@@ -126,7 +126,7 @@ test.describe('numbered seats, by keys alone', () => {
     expect(await press(counter, 'F1', 'F1', 'Enter')).toBe(3)
     await counter.orderNumber()
     await expect(counter.basket).toContainText('The basket is empty')
-    // The next sale starts in the house's first zone.
+    // The next sale starts in the venue's first zone.
     await expect(zone).toContainText('Zone A')
   })
 
@@ -165,7 +165,7 @@ test.describe('numbered seats, by keys alone', () => {
     await counter.goToRow('Balcony, row T')
     await expect(counter.seat('2')).toBeAttached()
     const numbers = await counter.freeSeats()
-    // A seat with a free neighbour, and not the very best of the house.
+    // A seat with a free neighbour, and not the very best of the venue.
     const chosen = numbers.findLast(seat => numbers.includes(seat - 1)) ?? 0
     await counter.clickSeat(String(chosen))
     await expect(counter.basket).toContainText(`Row T, seat ${chosen}`)

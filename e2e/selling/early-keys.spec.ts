@@ -21,7 +21,7 @@ test(
   async ({ counter }) => {
     const { page, basket, tender } = counter
     await counter.openEvent(seated)
-    /** The count for the whole house; each zone shows its own count too. */
+    /** The count for the whole venue; each zone shows its own count too. */
     const left = () =>
       page
         .getByRole('region', { name: seated })

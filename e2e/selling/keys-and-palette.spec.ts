@@ -16,7 +16,7 @@ test('? lists the keys beside a sale that goes on, and ? or Escape puts the list
   await page.keyboard.press('?')
   await expect(sheet(page)).toContainText('Remove a ticket')
   await expectAccessible(page)
-  // The sheet covers only the house.
+  // The sheet covers only the venue.
   await page.keyboard.press('F1')
   await counter.expectTotal('€32.00')
   await page.keyboard.press('Escape')

@@ -17,7 +17,7 @@ test(
   'a surname and Enter find a guest, and never sell, void or move a drawer',
   journey,
   async ({ startTill }) => {
-    // A house of its own: other tests' sales would decide the best seat, and some rows' names exist in two sections.
+    // A venue of its own: other tests' sales would decide the best seat, and some rows' names exist in two sections.
     const till = await startTill({ demo: true, nodes: 1 })
     const counter = await openCounter(till, 'manager')
     const { page } = counter

@@ -3,7 +3,7 @@ import { savedFile } from '../drivers/saved-file'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 
-test('row 29: a German house sets up its till, sells to an English guest, and keeps German books', async ({
+test('row 29: a German venue sets up its till, sells to an English guest, and keeps German books', async ({
   startTill,
 }) => {
   await using printer = await startFakePrinter()
@@ -18,7 +18,7 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     await expect(page.getByRole('dialog')).toBeHidden()
   }
 
-  await test.step('the first admin and the house', async () => {
+  await test.step('the first admin and the venue', async () => {
     await page.getByRole('combobox', { name: 'Language' }).selectOption('Deutsch')
     await field('Ihr Name').fill('Jürgen Groß')
     await field('Benutzername').fill('juergen')
@@ -61,7 +61,7 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     )
   })
 
-  await test.step('Ctrl+K finds settings by everyday words, and a real house sees no test device', async () => {
+  await test.step('Ctrl+K finds settings by everyday words, and a real venue sees no test device', async () => {
     await find('Mehrwertsteuer', /Verwaltung → Geld/)
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Geld')
     await expect(page.getByLabel('Steuersatz')).toBeFocused()
@@ -94,7 +94,7 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     await page.getByRole('menuitemradio', { name: 'English' }).click()
     await expect(page.getByRole('button', { name: /Cash, exact.*€12.50/ })).toBeEnabled()
     await page.keyboard.press('Enter')
-    // A new house takes no cash without a shift.
+    // A new venue takes no cash without a shift.
     await expect(field('Float')).toBeFocused()
     for (const key of [...'100', 'Enter', 'F1', 'Enter']) await page.keyboard.press(key)
     await printer.printed(3)

@@ -7,7 +7,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('an admin sets the printer up, sees a test page come out, and the house’s new name on the next ticket', async ({
+test('an admin sets the printer up, sees a test page come out, and the venue’s new name on the next ticket', async ({
   startTill,
 }) => {
   await using printer = await startFakePrinter()

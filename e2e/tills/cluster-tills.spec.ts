@@ -22,7 +22,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await expectAccessible(page)
   const news = page.getByRole('region', { name: 'New features', exact: true })
   await expect(news).toBeHidden()
-  // A house that an earlier release set up has no level.
+  // A venue that an earlier release set up has no level.
   const keys = connectTo(till.endpoints)
   try {
     const olderTill = await enrolOlderTill(keys)

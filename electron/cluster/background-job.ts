@@ -5,11 +5,11 @@ import { ClusterFailure } from './etcd/model'
 
 /** Work that a terminal does again and again by itself. Two looks never overlap. */
 export interface BackgroundJob {
-  /** Starts the timer. The terminal calls it when the duty's capability has recovered. */
+  /** Starts the timer. The terminal calls it when the background job's capability has recovered. */
   begin(): void
-  /** Looks once, after a look that is under way. A failure goes to the log, and the duty goes on. */
+  /** Looks once, after a look that is under way. A failure goes to the log, and the background job goes on. */
   look(): Promise<void>
-  /** Makes sure that a duty which has begun looks within this time. */
+  /** Makes sure that a background job which has begun looks within this time. */
   soon(withinMs?: number): void
   close(): void | Promise<void>
 }
@@ -23,15 +23,15 @@ export interface BackgroundJobPlan {
   everyMs: number | { least: number; most: number }
   /** The pause after a failure, if it is another one. */
   againMs?: number
-  /** The first look comes when the duty begins, and not after the first pause. */
+  /** The first look comes when the background job begins, and not after the first pause. */
   atOnce?: boolean
   /**
-   * @param signal aborts when the duty is closed
+   * @param signal aborts when the background job is closed
    * @returns the pause before the next look, if it is not the usual one. After `Infinity`, only `soon` brings a look.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
   work(signal: AbortSignal): Promise<number | void>
-  /** Ends what the duty listens to or has open. */
+  /** Ends what the background job listens to or has open. */
   onClose?(): void | Promise<void>
 }
 

@@ -4,7 +4,7 @@ import type { Running } from './running'
 import type { TerminalParts } from './uses'
 
 /**
- * `counter` is the application's own terminal. A `training` sells on a copy of the house. A `hosted` terminal sells
+ * `counter` is the application's own terminal. A `training` sells on a copy of the venue. A `hosted` terminal sells
  * without a screen in the counter's process, such as the unattended one.
  */
 export type TerminalKind = 'counter' | 'training' | 'hosted'

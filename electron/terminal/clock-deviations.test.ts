@@ -37,7 +37,7 @@ describe('the wrong clock', () => {
     expect(deviationsOf([ahead('T02', hour)], ['T01', 'T02', 'T03'], 'T01')).toEqual([
       { terminalId: 'T02', aheadMs: hour, isSure: true },
     ])
-    // The same house, as T02 sees it.
+    // The same venue, as T02 sees it.
     const others = [ahead('T01', -hour), ahead('T03', 2_000 - hour)]
     expect(deviationsOf(others, ['T01', 'T02', 'T03'], 'T02')).toEqual([
       { terminalId: 'T02', aheadMs: hour - 2_000, isSure: true },

@@ -8,15 +8,15 @@ export interface Computer {
   dataDir: string
   version: string
   home: Home
-  /** Makes the house's computers the cluster, beginning with this one, which runs the nodes. */
+  /** Makes the venue's computers the cluster, beginning with this one, which runs the nodes. */
   share(by: string): Promise<NodeAgent>
-  /** Leaves this computer's nodes for the same house on another computer, and starts the terminal again. */
+  /** Leaves this computer's nodes for the same venue on another computer, and starts the terminal again. */
   stepDown(code: string): Promise<void>
-  /** Its pages are the audience's window. */
+  /** Its pages are the kiosk. */
   isInFoyer: boolean
   health: HealthWatch
   status: StatusBoard
-  /** An empty cluster is to be filled with the demonstration house. */
+  /** An empty cluster is to be filled with the demo venue. */
   fillsDemo: boolean
   /** Ends the application, so that the installed command starts the newest version. */
   restart(): void

@@ -31,9 +31,9 @@ export interface TerminalFolder extends DataFolder {
 }
 
 /**
- * The id of this folder's terminal. A folder without one is enrolled under the next free number (`T01`, `T02`…);
- * two that enrol at once get two numbers, because the key is only made where it is absent.
- * @throws EnrolmentFailure where the house was raised above this release, before anything is written
+ * The id of this folder's terminal. A folder without one is enrolled under the next free number (`T01`, `T02`…); two that
+ * enrol at once get two numbers, because the key is only made where it is absent.
+ * @throws EnrolmentFailure where the venue was raised above this release, before anything is written
  */
 export async function enrol(
   connection: Connection,

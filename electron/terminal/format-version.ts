@@ -8,7 +8,7 @@ import {
 } from '../data/keyspace'
 import { type Replica, type ReplicaState, venueFormatVersion } from '../data/replica'
 
-/** The house's level as the cluster has it now. */
+/** The venue's level as the cluster has it now. */
 export async function readFormatVersion(connection: Connection): Promise<number> {
   const kv = await connection.get(keyspace.config.level.key())
   const decoded = kv && keyspace.config.level.decode(kv.value)
@@ -26,14 +26,14 @@ export const olderTills = (
     )
     .sort()
 
-/** The level that all tills have known from their first day. Raising the house so far stops none of them. */
+/** The level that all tills have known from their first day. Raising the venue so far stops none of them. */
 export const nativeFormatVersion = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
   Math.min(
     releaseFormatVersion,
     ...[...terminals.values()].map(({ firstLevel = formatVersions.first }) => firstLevel),
   )
 
-/** Whether the house is at this level, or rises to it by itself when it first needs it. */
+/** Whether the venue is at this level, or rises to it by itself when it first needs it. */
 export const reaches = (state: ReplicaState, formatVersion: number): boolean =>
   Math.max(venueFormatVersion(state), nativeFormatVersion(state)) >= formatVersion
 
@@ -46,8 +46,8 @@ export async function reachesNow(connection: Connection, formatVersion: number):
 }
 
 /**
- * The same connection, but it sends no value above the house's level, and no transaction at all once the house is above
- * this release. So a till that was cut off while the house was raised holds no seat and writes no tombstone when it is
+ * The same connection, but it sends no value above the venue's level, and no transaction at all once the venue is above
+ * this release. So a till that was cut off while the venue was raised holds no seat and writes no tombstone when it is
  * back.
  */
 export function withinFormatVersion(connection: Connection, replica: Replica): Connection {
@@ -68,7 +68,7 @@ export const needsNewerFormat = (failure: unknown): boolean =>
     ? failure.reason === 'house-older'
     : failure instanceof Error && needsNewerFormat(failure.cause)
 
-/** The step that raises the house writes these at the new level. */
+/** The step that raises the venue writes these at the new level. */
 const rising = [keyspace.terminal.prefix(), keyspace.ledger.prefix()]
 
 function isAbove({ success, failure = [] }: Txn, formatVersion: number): boolean {

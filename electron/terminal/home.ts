@@ -2,11 +2,11 @@ import type { RunBy } from '#shared/cluster/run-by'
 import type { RestartableCluster } from '../cluster/etcd/local'
 import type { NodeAgent } from '../cluster/node-agent'
 
-/** Where the house's data lives. It changes while a till sells, when the computers become the cluster: read it each time. */
+/** Where the venue's data lives. It changes while a till sells, when the computers become the cluster: read it each time. */
 export interface Home {
   readonly runBy: RunBy
   /** The nodes, if this application runs them. */
   readonly nodes?: RestartableCluster | undefined
-  /** This computer's keeper, if the house's computers are the cluster. */
+  /** This computer's node agent, if the venue's computers are the cluster. */
   readonly nodeAgent?: NodeAgent | undefined
 }

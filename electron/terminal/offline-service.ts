@@ -3,8 +3,8 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Terminal } from './capability'
 
 /**
- * What an outpost starts from. An outpost is the part of a capability that works from the till's own files, before the
- * cluster has answered. The capability gets it when the terminal is up.
+ * What an offline service starts from. An offline service is the part of a capability that works from the till's own
+ * files, before the cluster has answered. The capability gets it when the terminal is up.
  */
 export type OwnFiles = Pick<Terminal, 'ownDir' | 'clock' | 'log' | 'running'>
 

@@ -12,9 +12,9 @@ import type { Uses } from './uses'
 const { presence, terminal, ledger: sequences, config } = keyspace
 
 /**
- * Raises the house, by default to this release's level, in one transaction. It writes every till's record at the new `v`, which
- * stops an older till's start before that till settles anything. It also writes every ledger, which refuses the sales
- * of an older till that was only cut off.
+ * Raises the venue, by default to this release's level, in one transaction. It writes every till's record at the new `v`,
+ * which stops an older till's start before that till settles anything. It also writes every ledger, which refuses the
+ * sales of an older till that was only cut off.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
 export function raiseFormatVersion(
@@ -42,8 +42,8 @@ export function raiseFormatVersion(
 }
 
 /**
- * Raises a house that needs `level`, if all its tills have known that level from their first day.
- * @returns whether the house is at that level now
+ * Raises a venue that needs `level`, if all its tills have known that level from their first day.
+ * @returns whether the venue is at that level now
  * @throws Refusal as `raiseLevel`
  */
 export async function raiseFor(

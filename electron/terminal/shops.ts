@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { type ReplicaState, settingOf } from '../data/replica'
 
-/** What a shop without a key still owes is left to the house. */
+/** What a shop without a key still owes is left to the venue. */
 export const hasKey = (state: ReplicaState, shop: string | undefined): boolean =>
   settingOf(state, 'apiKeys')?.keys.some(({ name }) => name === shop) ?? false
 

@@ -27,8 +27,8 @@ export type Started<List extends Floors, Kind extends TerminalKind, Base extends
 >
 
 /**
- * Starts the capabilities of a kind of terminal, floor by floor. A floor makes its services, settles what an earlier
- * run left open and begins its duties, before the next one starts.
+ * Starts the capabilities of a kind of terminal, floor by floor. A floor makes its services, settles what an earlier run
+ * left open and begins its background jobs, before the next one starts.
  */
 export async function startCapabilities<
   List extends Floors,

@@ -35,8 +35,8 @@ export interface StatusBoard {
   makingRoom(isUnderWay: boolean): void
   /**
    * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
-   * If that window is closed without an answer, the till stays running in the background. The audience's window has no such
-   * question: it ends unless other tills sell through it, and never stays unseen.
+   * If that window is closed without an answer, the till stays running in the background. The kiosk has no such question:
+   * it ends unless other tills sell through it, and never stays unseen.
    */
   afterLastWindow(isForAudience?: boolean): 'end' | 'ask' | 'stay'
   /** For a host that can keep its last window open: puts the question to that window, if one is due. @returns whether it did */
@@ -268,7 +268,7 @@ function nodesAtAfter(
   takesBeats: boolean,
 ): TerminalStatus['nodesAt'] {
   for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
-  // A till that goes on without its nodes has handed them to its keeper.
+  // A till that goes on without its nodes has handed them to its node agent.
   return before && !presences.has(before.terminalId)
     ? { ...before, isClosed: before.isClosed || takesBeats }
     : undefined

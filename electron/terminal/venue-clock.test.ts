@@ -39,7 +39,7 @@ describe('agoMs', () => {
     expect(agoMs({ terminalId: 'T01', steps: [step] }, step.at, presences, own)).toBe(10 * minuteMs)
   })
 
-  it('goes by the clock of the house where that terminal is gone', () => {
+  it('goes by the clock of the venue where that terminal is gone', () => {
     const off = { terminalId: 'T03', nowMs: noon - 180 * minuteMs }
     expect(agoMs({ terminalId: 'T09' }, at(-20), presences, off)).toBe(20 * minuteMs)
   })

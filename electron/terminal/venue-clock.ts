@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../data/replica'
 
 /**
- * The house's time, in milliseconds since the epoch: the median of the clocks in the running terminals' heartbeats (of
+ * The venue's time, in milliseconds since the epoch: the median of the clocks in the running terminals' heartbeats (of
  * two, the earlier). So one till with a wrong clock cannot open a sale early, end it, or stop selling. Without
  * heartbeats, this terminal's clock is used.
  */
@@ -12,8 +12,8 @@ export function venueClockMs(presences: ReplicaState['presences'], nowMs: number
 }
 
 /**
- * The age of the order's timestamp `at`, in milliseconds. Uses the clock of the terminal that wrote it, since that
- * clock may be wrong; or the house's clock, if that terminal is not running.
+ * The age of the order's timestamp `at`, in milliseconds. Uses the clock of the terminal that wrote it, since that clock
+ * may be wrong; or the venue's clock, if that terminal is not running.
  */
 export function agoMs(
   { terminalId: madeAt, steps = [] }: Pick<Order, 'terminalId' | 'steps'>,

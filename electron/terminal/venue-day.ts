@@ -6,7 +6,7 @@ import { venueClockMs } from './venue-clock'
 const dayMs = 86_400_000
 let known: { rule: string; momentOf(at: number): VenueMoment } | undefined
 
-/** The house's business day at an instant, such as `2026-11-20`. */
+/** The venue's business day at an instant, such as `2026-11-20`. */
 export function dayAt(state: ReplicaState, atMs: number): string {
   const { timeZone = 'UTC', businessDayStartsAt = usualDayStart } = venueOf(state) ?? {}
   const rule = `${timeZone} ${businessDayStartsAt}`
@@ -14,6 +14,6 @@ export function dayAt(state: ReplicaState, atMs: number): string {
   return new Date(known.momentOf(atMs).day * dayMs).toISOString().slice(0, 10)
 }
 
-/** Today's business day by the house's clock, so that one till with a wrong clock changes nothing. */
+/** Today's business day by the venue's clock, so that one till with a wrong clock changes nothing. */
 export const venueToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
   dayAt(state, venueClockMs(state.presences, clock.now()))

@@ -23,7 +23,7 @@ import { Connecting, WrongAddress } from './plain-pages'
 import { Shell } from './shell'
 import { StartingScreen } from './starting-screen'
 
-/** Needed once in the life of a house. */
+/** Needed once in the life of a venue. */
 const FirstStartScreen = loadedLater(
   'FirstStartScreen',
   () => import('../features/settings/first-start/first-start-screen'),

@@ -24,7 +24,7 @@ const UserMenu = loadedLater(
   ),
 )
 
-/** Shows the house, the navigation, the cluster's state and the user. Its columns match the counter's. */
+/** Shows the venue, the navigation, the cluster's state and the user. Its columns match the counter's. */
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
   const welcome = useTerminal(state => state.welcome)
   return (

@@ -55,7 +55,7 @@ export interface Screen extends Placed, Partial<Findable> {
   helpAt?: Record<string, ManualPage>
   /** The navigation leaves it out. A key, a link or the palette opens it. */
   isAside?: true
-  /** Organisers have their own screens, and no others. */
+  /** Promoters have their own screens, and no others. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType
 }
@@ -93,9 +93,9 @@ export interface Setting extends Placed, Findable {
   words(words: Words): { title: string }
   /** Other words for single fields, by the key of their label. */
   fieldWords?(words: Words): Record<string, string>
-  /** What this house calls the thing, such as its fee. */
+  /** What this venue calls the thing, such as its fee. */
   ownName?(): string | undefined
-  /** For a card that not every house sees: whether the palette offers it. */
+  /** For a card that not every venue sees: whether the palette offers it. */
   isOffered?(): boolean
   Component: ComponentType
 }

@@ -8,7 +8,7 @@ import { recordHalls } from './record-halls'
 /** A Thursday morning. The recording is made at this time, and the gallery's clock stands a little later. */
 export const recordedAt = '2026-03-12T09:00:00.000Z'
 
-/** What a real till of the demonstration house answered. `npm run gallery:record` writes it to recorded.json. */
+/** What a real till of the demo venue answered. `npm run gallery:record` writes it to recorded.json. */
 export type Recording = Awaited<ReturnType<typeof record>>
 
 const snapshot = async <Item extends { kind: string }>(feed: Promise<AsyncIterable<Item>>) =>

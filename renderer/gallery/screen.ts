@@ -16,7 +16,7 @@ const { seated, standing, basket, answers } = recording
 const nowMs = Date.parse(answers['readiness.look'].at)
 Date.now = () => nowMs
 for (const storage of [sessionStorage, localStorage]) storage.clear()
-// The recording is of the demonstration, but most states show a screen as every house has it.
+// The recording is of the demo, but most states show a screen as every venue has it.
 sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden')
 if (state.role !== 'nobody') sessionStorage.setItem('ticketcd.session', 'gallery')
 if (state.hasBasket)

@@ -22,7 +22,7 @@ import { isTillInUse, type TillState } from './till-store'
 
 type Orders = Pick<TerminalClient['orders'], 'view'>
 
-/** Keeps a till in sync with the terminal's baskets, houses and orders. @returns a function that stops it */
+/** Keeps a till in sync with the terminal's baskets, venues and orders. @returns a function that stops it */
 export const followTerminal = (till: Till, { orders, selling }: TerminalClient): (() => void) =>
   allOf([
     ...followLastSale(till, orders),

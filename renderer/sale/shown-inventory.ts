@@ -14,7 +14,7 @@ function currentInventory() {
   return state.status === 'shown' ? state.inventory : undefined
 }
 
-/** The till's queries about the house on the screen. */
+/** The till's queries about the venue on the screen. */
 export const shownInventory: Pick<
   PlacesOptions & PaymentsOptions,
   'nearest' | 'areFewLeft' | 'elsewhere' | 'ticketTypes' | 'timeZone'

@@ -35,7 +35,7 @@ export interface TillState {
   vouchers: readonly string[]
   /** The order's buyer; a walk-up sale needs none. */
   buyer: { username: string; name: string; accessNeeds?: string | undefined } | undefined
-  /** The language of this customer's tickets, unless it is the house's. */
+  /** The language of this customer's tickets, unless it is the venue's. */
   language: Language | undefined
   /** Set if the customer pays now, and the tickets are collected later. */
   collector: Collector | undefined

@@ -19,7 +19,7 @@ describe('wholeHouse', () => {
     expect((first.x + last.x) / 2).toBeCloseTo(size.width / 2)
   })
 
-  it('keeps room below the house where it is asked for', () => {
+  it('keeps room below the venue where it is asked for', () => {
     const size = { width: 900, height: 300 }
     expect(toScreen(wholeVenue(plan, size, 50), 0, 6.5).y).toBeLessThanOrEqual(250)
   })
@@ -51,13 +51,13 @@ describe('moving the camera', () => {
     expect([after.x - before.x, after.y - before.y]).toEqual([expect.closeTo(30), expect.closeTo(-12)])
   })
 
-  it('never shows more than the whole house, nor less than helps', () => {
+  it('never shows more than the whole venue, nor less than helps', () => {
     expect(kept(plan, zoomed(home, 0.2, 0, 0), home, size)).toEqual(home)
     const far = kept(plan, zoomed(home, 1_000, 0, 0), home, size)
     expect(far.scale * plan.pitch).toBe(60)
   })
 
-  it('does not lose the house when it is pushed away', () => {
+  it('does not lose the venue when it is pushed away', () => {
     const near = zoomed(home, 2, size.width / 2, size.height / 2)
     const pushed = kept(plan, panned(near, 10_000, -10_000), home, size)
     expect(toPlan(pushed, 0, 0).x).toBeCloseTo(toPlan(home, 0, 0).x)

@@ -14,14 +14,14 @@ export interface Size {
 
 /** Room for row letters at the sides, and for half a seat all round; CSS pixels. */
 const margin = { side: 30, top: 6, bottom: 10 }
-/** The largest useful pitch (CSS pixels between seat centres) when fitting a house or section. */
+/** The largest useful pitch (CSS pixels between seat centres) when fitting a venue or section. */
 const largestPitch = 44
-/** The pitch at maximum zoom, large enough for a finger. It applies even to a house that fits on the screen. */
+/** The pitch at maximum zoom, large enough for a finger. It applies even to a venue that fits on the screen. */
 const nearestPitch = 60
 /** The margin around a section that is zoomed to, in CSS pixels. */
 const frameMargin = 36
 
-/** The whole house in the middle of `size`, with `bottomRoom` (CSS pixels) kept free below it. */
+/** The whole venue in the middle of `size`, with `bottomRoom` (CSS pixels) kept free below it. */
 export function wholeVenue(plan: Pick<Plan, 'bounds' | 'pitch'>, size: Size, bottomRoom = 0): Camera {
   const bottomMargin = margin.bottom + bottomRoom
   const { bounds, pitch } = plan
@@ -78,13 +78,13 @@ export function centred(scale: number, x: number, y: number, size: Size): Camera
   return { scale, left: x - size.width / 2 / scale, top: y - size.height / 2 / scale }
 }
 
-/** Clamps `camera` between the whole house (`home`) and the maximum zoom, and keeps the house in sight. */
+/** Clamps `camera` between the whole venue (`home`) and the maximum zoom, and keeps the venue in sight. */
 export function kept(plan: Pick<Plan, 'bounds' | 'pitch'>, camera: Camera, home: Camera, size: Size): Camera {
   const nearest = Math.max(home.scale, nearestPitch / plan.pitch)
   const scale = Math.min(nearest, Math.max(home.scale, camera.scale))
   const middle = toPlan(camera, size.width / 2, size.height / 2)
   const homeMiddle = toPlan(home, size.width / 2, size.height / 2)
-  // At every scale, the view may include the margin around the whole house.
+  // At every scale, the view may include the margin around the whole venue.
   const x = keptOn(middle.x, homeMiddle.x, size.width / home.scale, size.width / scale)
   const y = keptOn(middle.y, homeMiddle.y, size.height / home.scale, size.height / scale)
   return centred(scale, x, y, size)

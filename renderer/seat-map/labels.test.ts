@@ -32,7 +32,7 @@ describe('labelsOf', () => {
     expect(rows.map(own => Math.round(own.x))).toEqual([-1, 4, 10])
   })
 
-  it('keeps a name off the first row where the house is shown small', () => {
+  it('keeps a name off the first row where the venue is shown small', () => {
     const plan = planOf([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })], [])
     const name = labelsOf(plan, gridIndexOf(plan), 5).find(own => own.kind === 'section')
     const [halfOfText, halfOfSeat] = [6, 2.5]

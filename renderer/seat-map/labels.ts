@@ -14,7 +14,7 @@ const widestRowStep = 1.3
 
 /**
  * The letters at both ends of every row, and the names of the sections where there is room for them.
- * @param homePitch the pitch in CSS pixels at which the whole house is shown
+ * @param homePitch the pitch in CSS pixels at which the whole venue is shown
  */
 export function labelsOf(plan: Plan, grid: GridIndex, homePitch = roomyPitch): PlanLabel[] {
   const rows = rowLabels(plan, grid)

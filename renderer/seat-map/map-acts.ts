@@ -9,7 +9,7 @@ import type { ZoomActs } from './zoom-buttons'
 export interface MapActs {
   zoomIn(): void
   zoomOut(): void
-  /** Cycles the zoom: the cursor's section, the cursor's seat, the whole house. */
+  /** Cycles the zoom: the cursor's section, the cursor's seat, the whole venue. */
   nearer(): void
 }
 

@@ -5,7 +5,7 @@ import { between, type Camera, kept, panned, type Size, sameCamera, toPlan, zoom
 export interface MapFrame {
   plan: Pick<Plan, 'bounds' | 'pitch'>
   size: Size
-  /** The whole house. */
+  /** The whole venue. */
   home: Camera
   /** The furthest view, if that is further out than `home`. */
   widest?: Camera | undefined
@@ -18,10 +18,10 @@ export interface MapFrame {
 export interface MapView {
   readonly camera: Camera
   readonly settled: Camera
-  /** The whole house. */
+  /** The whole venue. */
   readonly home: Camera
   readonly isHome: boolean
-  /** Sets a new house or window size, and keeps the view's centre. */
+  /** Sets a new venue or window size, and keeps the view's centre. */
   frame(frame: MapFrame): void
   pan(dx: number, dy: number): void
   /** @param x in pixels from the map's corner: the point that stays where it is */

@@ -3,11 +3,11 @@ import { paintPicture, repaintSeats } from './paint'
 import { type Picture, type Scene, sectionsInstead } from './scene'
 
 /**
- * Draws a house of any size. When the camera moves, the last picture is moved and scaled at once, while a new one is
+ * Draws a venue of any size. When the camera moves, the last picture is moved and scaled at once, while a new one is
  * drawn on a back canvas, a few milliseconds per frame.
  */
 export interface MapPainter {
-  /** Sets a new house, theme, filter or size. */
+  /** Sets a new venue, theme, filter or size. */
   show(picture: Picture, size: Size): void
   /** Sets a new camera. */
   move(camera: Camera): void

@@ -12,10 +12,7 @@ import type { SeatDrawing } from './scene'
 const size = { width: 960, height: 560 }
 const fineness = 3
 
-/**
- * The whole house for printing, as wide as the sheet. Drawn synchronously: the browser prints without waiting for a
- * frame.
- */
+/** The whole venue for printing, as wide as the sheet. Drawn synchronously: the browser prints without waiting for a frame. */
 export function PaperMap({ plan, grid, drawing }: { plan: Plan; grid: GridIndex; drawing: SeatDrawing }) {
   const ref = useRef<HTMLCanvasElement>(null)
   useLayoutEffect(() => {

@@ -28,7 +28,7 @@ export interface SeatDrawing {
   changes?: SeatChanges
 }
 
-/** Everything needed to draw the house, except the camera. */
+/** Everything needed to draw the venue, except the camera. */
 export interface Picture {
   plan: Plan
   grid: GridIndex

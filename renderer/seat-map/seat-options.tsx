@@ -48,7 +48,7 @@ interface SeatOptionProps {
   transform: string
 }
 
-/** Memoized: a house changes many times a second, but a single seat rarely does. */
+/** Memoized: a venue changes many times a second, but a single seat rarely does. */
 const SeatOption = memo(function SeatOption(props: SeatOptionProps) {
   const { index, name, isTaken, isOff, isCursor, width, transform } = props
   return (

@@ -53,7 +53,7 @@ function namesOf({ name, about }: PlanArea): string[] {
     : [`${named(name)} · ${catalogue.planText.level(named(level))}`, named(name)]
 }
 
-/** The few row letters, of thousands in a large house, that a name near the ends of `row` could overlap. */
+/** The few row letters, of thousands in a large venue, that a name near the ends of `row` could overlap. */
 function lettersBeside(plan: Plan, row: PlanRow, letters: readonly PlanLabel[]): Box[] {
   const heights = ends(row).map(index => plan.y[index] ?? 0)
   const reach = 5 * plan.pitch

@@ -39,7 +39,7 @@ interface Point {
 const slack = { mouse: 4, touch: 12 }
 /** A touch that lasts this long is a long press. */
 const restMs = 450
-/** One notch of a wheel makes the house a fifth larger; a pinch on a touch pad sends many small ones. */
+/** One notch of a wheel makes the venue a fifth larger; a pinch on a touch pad sends many small ones. */
 const zoomPerPixel = { wheel: 0.0018, pinch: 0.012 }
 
 /**

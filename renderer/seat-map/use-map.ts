@@ -22,11 +22,11 @@ export interface MapOptions<Layout extends MapLayout> {
   plan: Plan
   grid: GridIndex
   drawing: SeatDrawing
-  /** Fits the whole house into the available size. Passing a different function recomputes the layout. */
+  /** Fits the whole venue into the available size. Passing a different function recomputes the layout. */
   layOut: (size: Size) => Layout
 }
 
-/** The camera for the whole house, and anything else that depends on the available size. */
+/** The camera for the whole venue, and anything else that depends on the available size. */
 export interface MapLayout {
   camera: Camera
   /** How far the map can be zoomed out and panned, if that is further than `camera`. */
@@ -48,7 +48,7 @@ export interface SeatMapCanvas<Layout extends MapLayout> {
   picture: Picture | undefined
 }
 
-/** Draws a house into `boxRef`, and follows its size, the theme, its seats and the camera. */
+/** Draws a venue into `boxRef`, and follows its size, the theme, its seats and the camera. */
 export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): SeatMapCanvas<Layout> {
   const { plan, grid, drawing, layOut } = options
   const boxRef = useRef<HTMLDivElement>(null)
@@ -110,7 +110,7 @@ export function usePainter(
 
 const never = () => () => {}
 
-/** The view of a house; undefined until the map's size is known. */
+/** The view of a venue; undefined until the map's size is known. */
 function useView(plan: Plan, layout: MapLayout | undefined, size: Size): MapView | undefined {
   const { camera: home, widest } = layout ?? {}
   const [view, setView] = useState<MapView>()

@@ -49,7 +49,7 @@ describe('planOf', () => {
     expect(plan.pitch).toBeCloseTo(Math.SQRT2)
   })
 
-  it('keeps the seats of a curved row at the side of a house in their order', () => {
+  it('keeps the seats of a curved row at the side of a venue in their order', () => {
     const side = hallSection({ sectionId: 'side', rows: [9], at: [0, 0] })
     for (const [place, seat] of (side.rows[0]?.seats ?? []).entries()) {
       const angle = (place - 4) / 10
@@ -65,7 +65,7 @@ describe('planOf', () => {
     expect(planOf(areas, [hallStage]).bounds).toEqual({ left: 0, top: -4, right: 11, bottom: 1 })
   })
 
-  it('is an empty plan for a house without seats', () => {
+  it('is an empty plan for a venue without seats', () => {
     expect(planOf([], [])).toMatchObject({
       count: 0,
       bounds: { left: 0, top: 0, right: 0, bottom: 0 },

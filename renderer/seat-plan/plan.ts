@@ -9,7 +9,7 @@ import { inRowOrder, isPlanned, turnAt } from './row-order'
 
 export type { Box, SeatMarks }
 
-/** A seated area of the house with its geometry. */
+/** A seated area of the venue with its geometry. */
 export interface SeatedArea {
   areaId: string
   section: Section
@@ -36,7 +36,7 @@ export interface PlanArea {
 }
 
 /**
- * The position of every seat in a house, in typed arrays by seat index: 50,000 seats are 1.4 MB, and a loop over them
+ * The position of every seat in a venue, in typed arrays by seat index: 50,000 seats are 1.4 MB, and a loop over them
  * takes under a millisecond. Lengths are in the units of the venue's plan.
  */
 export interface Plan {
@@ -85,7 +85,7 @@ const turnsPerRadian = 10_000
 
 export const seatKinds: readonly SeatKind[] = seatKind.options
 
-/** Builds the plan of a house from the terminal's feed. Its `areas` are those with numbered seats. */
+/** Builds the plan of a venue from the terminal's feed. Its `areas` are those with numbered seats. */
 export function planOfInventory(
   inventory: Pick<Inventory, 'areas' | 'stages' | 'fixtures' | 'standing'>,
 ): Plan {

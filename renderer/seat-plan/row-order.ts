@@ -12,7 +12,7 @@ export function inRowOrder(section: Section, { seats, isTable }: Section['rows']
   return !isTable && first && last && runsBackwards(first, last) ? seats.toReversed() : seats
 }
 
-/** Sorts a row's seats from left to right; a vertical row, as at the side of a round house, from top to bottom. */
+/** Sorts a row's seats from left to right; a vertical row, as at the side of a round venue, from top to bottom. */
 function fromLeft(seats: readonly Seat[]): readonly Seat[] {
   const angle = directionOf(seats)
   const [across, down] = [Math.cos(angle), Math.sin(angle)]

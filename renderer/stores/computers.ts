@@ -9,7 +9,7 @@ type Repair = 'locked' | 'unlocked' | null
 // For this tab, since a change of language reloads the page.
 const storageName = 'ticketcd.repair'
 
-/** The house's computers, known also while nobody is signed in and before the till has started. */
+/** The venue's computers, known also while nobody is signed in and before the till has started. */
 export const useComputers = create<{ topology?: Topology; repair: Repair }>(() => ({
   repair: JSON.parse(sessionStorage.getItem(storageName) ?? 'null'),
 }))

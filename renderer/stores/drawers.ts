@@ -3,7 +3,7 @@ import type { DrawersState } from '#shared/drawers/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The house's drawers; undefined until the terminal has told them. */
+/** The venue's drawers; undefined until the terminal has told them. */
 export const useDrawers = create<DrawersState | undefined>(() => undefined)
 
 export function followDrawers(): () => void {

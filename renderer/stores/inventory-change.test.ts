@@ -38,7 +38,7 @@ const inventory: Inventory = {
   areas: [area('floor', '..h.', { 2: 'T02' }), area('gallery', '....')],
 }
 
-describe('a house after a change', () => {
+describe('a venue after a change', () => {
   it('says why a place is blocked, and forgets it when it is free', () => {
     const why = { kind: 'press' as const, reason: 'Reviewers' }
     const blocked = withInventoryChange(inventory, { slots: { floor: [[1, 'b', why]] } })
@@ -85,8 +85,8 @@ describe('a house after a change', () => {
   })
 })
 
-describe('several changes of a house together', () => {
-  it('make the same house as one after another', () => {
+describe('several changes of a venue together', () => {
+  it('make the same venue as one after another', () => {
     const changes: InventoryChange[] = [
       { slots: { floor: [[0, 'h', 'T03']], gallery: [[1, 'b']] } },
       { ticketTypes: [ticketType('pink', 1, 3_000)] },

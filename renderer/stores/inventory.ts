@@ -7,22 +7,22 @@ import { followFeed } from './follow-feed'
 import { changesTogether, withInventoryChange } from './inventory-change'
 import { feedRefused } from './session'
 
-/** The house of the one event that is on the screen. */
+/** The venue of the one event that is on the screen. */
 export type InventoryState =
   | { status: 'none' }
   | { status: 'loading'; eventId: string }
   | { status: 'shown'; eventId: string; inventory: PlannedInventory; revision: number }
   | { status: 'not-found'; eventId: string }
 
-/** A house with its seat positions: `plan` is built from the sections of its areas. */
+/** A venue with its seat positions: `plan` is built from the sections of its areas. */
 export type PlannedInventory = Inventory & { plan: Plan }
 
 export const useInventory = create<InventoryState>(() => ({ status: 'none' }))
 
-/** The parts of a house that do not change when places are taken or freed. */
+/** The parts of a venue that do not change when places are taken or freed. */
 export type InventoryFacts = Pick<Inventory, 'event' | 'stages' | 'zones' | 'ticketTypes' | 'priceTypes'>
 
-/** The house on the screen without its places, as a hook; undefined while there is none. */
+/** The venue on the screen without its places, as a hook; undefined while there is none. */
 export function useInventoryFacts(): InventoryFacts | undefined {
   return useInventory(
     useShallow(state => {
@@ -35,7 +35,7 @@ export function useInventoryFacts(): InventoryFacts | undefined {
 
 const noAreas: Inventory['areas'] = []
 
-/** The current areas of the house on the screen, with their slot states; empty while there is no house. */
+/** The current areas of the venue on the screen, with their slot states; empty while there is no venue. */
 export function areasNow(): Inventory['areas'] {
   const state = useInventory.getState()
   return state.status === 'shown' ? state.inventory.areas : noAreas
@@ -43,7 +43,7 @@ export function areasNow(): Inventory['areas'] {
 
 const noPlan = planOf([], [])
 
-/** The seat plan of the house on the screen, as a hook. Sales do not change the object. */
+/** The seat plan of the venue on the screen, as a hook. Sales do not change the object. */
 export function useSeatPlan(): Plan {
   return useInventory(state => (state.status === 'shown' ? state.inventory.plan : noPlan))
 }
@@ -56,7 +56,7 @@ let takenInAt = 0
 /** A change that arrives this long (two frames) after the previous update is applied at once. */
 const alongMs = 33
 
-/** Puts the house of `eventId` on the screen and follows it, instead of the one before; undefined: none. */
+/** Puts the venue of `eventId` on the screen and follows it, instead of the one before; undefined: none. */
 export function showInventory(eventId: string | undefined): void {
   const state = useInventory.getState()
   if (eventId === undefined ? state.status === 'none' : state.status !== 'none' && state.eventId === eventId)

@@ -4,7 +4,7 @@ import { terminal } from '../transport'
 import { trainingId } from '../transport/training-memory'
 import { followStates } from './follow-states'
 
-/** An order's e-mails, live. Undefined until they are known, and in a training, which sends none. */
+/** An order's emails, live. Undefined until they are known, and in a training, which sends none. */
 export function useOrderMail(orderId: string): MailList | undefined {
   const [list, setList] = useState<MailList>()
   useEffect(() => {

@@ -3,7 +3,7 @@ import type { SecondCashierState } from '#shared/demo/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The demonstration's second cashier, followed while her switch is shown. */
+/** The demo's second cashier, followed while her switch is shown. */
 export const useSecondCashier = create<SecondCashierState | undefined>(() => undefined)
 
 /** @param eventInView she sells this event more often than others */

@@ -40,13 +40,13 @@ export async function takeOver(username: string, pin: string): Promise<void> {
 
 const setUps = createTryIds()
 
-/** Makes the first admin of an empty cluster and signs them in. The new house takes no cash without a shift. */
+/** Makes the first admin of an empty cluster and signs them in. The new venue takes no cash without a shift. */
 export async function setUp(input: { username: string; name: string; password: string }): Promise<void> {
   begin(await terminal.session.setUp({ operationId: setUps.idFor(input), ...input, needsShifts: true }))
   setUps.done()
 }
 
-/** Fills an empty cluster with the demonstration house; afterwards one of its users can sign in. */
+/** Fills an empty cluster with the demo venue; afterwards one of its users can sign in. */
 export async function setUpDemo(): Promise<void> {
   await terminal.session.setUpDemo()
 }

@@ -53,6 +53,6 @@ export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<voi
   }
 }
 
-/** Rounds an amount by this house's rule for cash payments and refunds. */
+/** Rounds an amount by this venue's rule for cash payments and refunds. */
 export const inCash = (minor: number, currency = ''): number =>
   inCoins(minor, coinOf(currency, useTerminal.getState().welcome?.charges ?? {}))

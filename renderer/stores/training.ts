@@ -20,7 +20,7 @@ export async function joinTraining(client: TerminalClient, trainingId: string): 
   await resumeSession(client)
 }
 
-/** Goes back to the real house, even if the till does not answer. */
+/** Goes back to the real venue, even if the till does not answer. */
 export async function leaveTraining(): Promise<void> {
   try {
     await terminal.training.leave()

@@ -32,7 +32,7 @@ export function hallSection({ sectionId, rows, at: [x, y], zone = 'A' }: HallSec
   }
 }
 
-/** `section` as an area of a house, with who has its slots (`states`: shared/selling/occupancy). */
+/** `section` as an area of a venue, with who has its slots (`states`: shared/selling/occupancy). */
 export function hallArea(section: Section, states?: string): InventoryArea & { section: Section } {
   const capacity = section.rows.reduce((sum, row) => sum + row.seats.length, 0)
   return {

@@ -41,7 +41,7 @@ export const useConnection = connection.state
 /** Opens the connection and keeps it open for the life of the page. */
 export const startConnection = connection.start
 
-/** The same for the audience's page. In a guest's own browser it has no key, and the house's server asks for none. */
+/** The same for the audience's page. In a guest's own browser it has no key, and the venue's server asks for none. */
 export function startAudienceConnection(greet: Greet): void {
   way = wayToTerminal() ?? overWebSocket(rpcAddress())
   connection.start(greet)

@@ -9,7 +9,7 @@ type Memory = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'leng
 /** The training that this page is in. It never changes: to enter or leave, the page loads again. */
 export const trainingId: string | undefined = globalThis.sessionStorage?.getItem(trainingName) ?? undefined
 
-/** Loads the page again, in this training or else for the real house. */
+/** Loads the page again, in this training or else for the real venue. */
 export function reloadInto(wanted: string | undefined): void {
   if (wanted) sessionStorage.setItem(trainingName, wanted)
   else sessionStorage.removeItem(trainingName)

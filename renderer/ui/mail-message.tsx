@@ -25,7 +25,7 @@ interface MailMessageProps {
   children?: ReactNode
 }
 
-/** An e-mail in a list: where it goes, what has become of it, and what can be done about that. */
+/** An email in a list: where it goes, what has become of it, and what can be done about that. */
 export function MailMessage({ message, timeZone, about: subject, children }: MailMessageProps) {
   const { about, mailId, state, address, name, problem, changedAt, nextTryAt, isSettled } = message
   const act = useAction(async (how: 'again' | 'settle') => void (await terminal.mail[how]({ about, mailId })))

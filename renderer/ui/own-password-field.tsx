@@ -9,7 +9,7 @@ interface OwnPasswordFieldProps {
   value: string
   onValue(value: string): void
   error: string | undefined
-  /** A demonstration tells its passwords. */
+  /** A demo tells its passwords. */
   demoPassword?: string | undefined
   state: ActionState
   ref?: Ref<HTMLInputElement>

@@ -5,7 +5,7 @@ import { counterPath } from './paths'
 
 export type DemoUser = Welcome['demoUsers'][number]
 
-/** One of the demonstration's three ways in: a person, and the screen on which they land. */
+/** One of the demo's three ways in: a person, and the screen on which they land. */
 export interface Tour {
   role: 'cashier' | 'manager' | 'admin'
   Icon: LucideIcon
@@ -35,7 +35,7 @@ const ways: readonly Omit<Tour, 'user'>[] = [
   { role: 'admin', Icon: Activity, path: () => '/cluster/health' },
 ]
 
-/** Each way is taken by the first user of its role. A real house has no such users, and so no tours. */
+/** Each way is taken by the first user of its role. A real venue has no such users, and so no tours. */
 export const toursOf = (users: readonly DemoUser[]): Tour[] =>
   ways.flatMap(way => {
     const user = users.find(({ role }) => role === way.role)

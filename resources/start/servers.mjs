@@ -31,7 +31,7 @@ const missingOf = ({ packages }) => Object.keys(packages).filter(name => !exists
 
 /**
  * As root on Debian, installs Exim, Dovecot and CUPS, which the long tests start by themselves. Their system services
- * start neither now nor with the computer. Without these programs the tests of e-mail and of printers are skipped.
+ * start neither now nor with the computer. Without these programs the tests of email and of printers are skipped.
  */
 export async function ensureServers() {
   const wanted = servers.filter(server => missingOf(server).length > 0)

@@ -15,7 +15,7 @@ const unfinished = z.looseObject({
 })
 export type Unfinished = z.infer<typeof unfinished>
 
-/** The keys with which programs call the API. They are the house's, and work at every till that serves it. */
+/** The keys with which programs call the API. They are the venue's, and work at every till that serves it. */
 export const apiKeysContract = {
   /** `unpaid` has revoked keys too. */
   list: reads('admin').output(z.looseObject({ keys: z.array(apiKey), unpaid: z.array(reservations) })),
@@ -35,7 +35,7 @@ export const apiKeysContract = {
   releaseUnpaid: writes('admin')
     .input(apiKeyRequest.pick({ name: true }).strict())
     .output(reservations),
-  /** What revoking the key would end, or leave to the house. */
+  /** What revoking the key would end, or leave to the venue. */
   unfinished: reads('admin')
     .input(z.strictObject({ keyId: id }))
     .output(unfinished),

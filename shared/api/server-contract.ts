@@ -24,11 +24,11 @@ const typedSettings = serverSettings.extend({
   tls: z.object({ certificateFile: typedPath, keyFile: typedPath }).optional(),
 })
 
-/** The house's server at this till. */
+/** The venue's server at this till. */
 export const venueServerContract = {
   /** The state of the server, now and at each change. */
   state: reads('manager').output(eventIterator(serverState)),
-  /** An event's page in the audience's window: at the house's public address, or else at this server, if it has the window. */
+  /** An event's page in the kiosk: at the venue's public address, or else at this server, if it has the window. */
   eventLink: reads('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({ link: z.string().optional() })),

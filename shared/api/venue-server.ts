@@ -1,17 +1,17 @@
 import { z } from 'zod'
 import { wholePath } from '../base/paths'
 
-/** Where the API stands on the house's server. */
+/** Where the API stands on the venue's server. */
 export const apiPrefix = '/api/v1'
 
-/** The house's server at one till: the listener through which other programs and the audience's window come. */
+/** The venue's server at one till: the listener through which other programs and the kiosk come. */
 export const serverSettings = z.object({
   /** Who can connect: programs on this computer, or every computer that can reach it. */
   reach: z.enum(['computer', 'network']),
   /** 0 picks a free port at each start. */
   port: z.number().int().min(0).max(65_535),
   servesApi: z.boolean(),
-  /** Browsers that reach the server get the audience's window. */
+  /** Browsers that reach the server get the kiosk. */
   servesWindow: z.boolean().optional(),
   /** PEM files on this till's computer. Without them, the server speaks plain HTTP. */
   tls: z.object({ certificateFile: wholePath, keyFile: wholePath }).optional(),

@@ -3,7 +3,7 @@ import { z } from 'zod'
 /** The page that a host gives to the audience in place of the staff's `index.html`. */
 export const audiencePage = 'audience.html'
 
-/** What a house allows its guests. */
+/** What a venue allows its guests. */
 export const audienceRules = z.object({
   /** The places in one basket. */
   placesAtMost: z.number().int().min(1).max(40),

@@ -22,7 +22,7 @@ import { audienceRules } from './audience'
 const welcome = z.object({
   version: z.string(),
   venueName: z.string().optional(),
-  /** The house's colour, such as `#1f4fd6`. */
+  /** The venue's colour, such as `#1f4fd6`. */
   accent: z.string().optional(),
   /** The till that serves the page, for the staff when something fails. */
   deviceName: z.string(),
@@ -37,7 +37,7 @@ const welcome = z.object({
   pays: z.enum(['driven', 'simulated']).optional(),
   /** Whether tickets come out here. */
   prints: z.boolean(),
-  /** Whether the house confirms addresses by e-mail. New passwords, new addresses and waiting lists need that. */
+  /** Whether the venue confirms addresses by email. New passwords, new addresses and waiting lists need that. */
   sendsCodes: z.boolean().optional(),
 })
 export type AudienceWelcome = z.infer<typeof welcome>
@@ -105,7 +105,7 @@ const order = z.object({
   givenBackMinor: z.number(),
   /** The part of it for which the counter made gift cards. */
   newGiftMinor: z.number().optional(),
-  /** The money that the house still owes, by the way on which it comes. */
+  /** The money that the venue still owes, by the way on which it comes. */
   dueBack: z.array(z.object({ way: z.enum(['counter', 'bank', 'shop']), amountMinor: z.number() })),
   mayCancel: z.boolean(),
 })
@@ -163,7 +163,7 @@ const message = z.object({
   id: z.string(),
   eventId: z.string().optional(),
   at: z.string(),
-  /** Of a letter from the house, with the performance that it is about. */
+  /** Of a letter from the venue, with the performance that it is about. */
   subject: z.string().optional(),
   text: z.string(),
   read: z.boolean(),
@@ -218,7 +218,7 @@ export const audienceContract = {
     .input(z.strictObject({ text: z.string().max(200) }))
     .output(z.object({ eventIds: z.array(z.string()) })),
   /**
-   * One event's house as the counter's map takes it, live. Every place that is not free is `sold`, also those in the
+   * One event's venue as the counter's map takes it, live. Every place that is not free is `sold`, also those in the
    * guest's own basket. The ticket types have only the prices that a guest can pay, with the fee in them.
    */
   inventory: looks
@@ -235,7 +235,7 @@ export const audienceContract = {
     .output(z.object({ key: z.string().optional() })),
   /** This visit, whole, at each change. */
   visit: looks.output(eventIterator(visit)),
-  /** The guest is still there: their basket's time (as often as the house allows) and their session begin again. */
+  /** The guest is still there: their basket's time (as often as the venue allows) and their session begin again. */
   stay: acts.input(nothing).output(done).errors(refusing('HELD_LONG_ENOUGH')),
   /** The guest has gone: frees the basket and signs out. */
   leave: acts.input(nothing).output(done),
@@ -371,7 +371,7 @@ export const audienceContract = {
   /** The newest first, in the customer's language. */
   inbox: looks.input(nothing).output(z.object({ messages: z.array(message) })),
   markRead: acts.input(z.strictObject({ ids: z.array(z.string().max(300)).max(200) })).output(done),
-  /** Everything that the house has stored about the customer, as the text of a JSON file. */
+  /** Everything that the venue has stored about the customer, as the text of a JSON file. */
   exportData: looks
     .input(nothing)
     .output(z.object({ json: z.string() }))

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** What the audience's window does not do. */
+/** What the kiosk does not do. */
 export const audienceRefusals = {
   /** `busy`: a payment is under way. No money was taken. */
   WINDOW_CANNOT: {

@@ -16,7 +16,7 @@ const leftOrder = z.looseObject({
 })
 export type LeftOrder = z.infer<typeof leftOrder>
 
-/** What the staff have to do with the audience's window. */
+/** What the staff have to do with the kiosk. */
 export const audienceDeskContract = {
   /** The orders that a window could not finish, live. One goes when a cashier prints it, settles it or takes it back. */
   left: reads('cashier').output(eventIterator(z.looseObject({ orders: z.array(leftOrder) }))),

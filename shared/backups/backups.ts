@@ -14,7 +14,7 @@ export const oldBackupMs = 26 * 3_600_000
  * - `no-tool`: etcd's restore tool is not on this computer;
  * - `undone`: the restored cluster did not start, or not in time, and the previous cluster is back;
  * - `stopped`: the previous cluster does not start either;
- * - `store-full`: the cluster has no room for the house's id; `no-answer`: its nodes fell silent;
+ * - `store-full`: the cluster has no room for the venue's id; `no-answer`: its nodes fell silent;
  * - `failed`: anything else; the message has the details.
  */
 export const backupProblem = z.enum([
@@ -34,7 +34,7 @@ export const backupProblem = z.enum([
 ])
 export type BackupProblem = z.infer<typeof backupProblem>
 
-/** Several houses may keep their backups in one folder. */
+/** Several venues may keep their backups in one folder. */
 export const isOfAnotherVenue = (backup: { ownerId: string }, ownerId: string | undefined) =>
   backup.ownerId !== ownerId
 

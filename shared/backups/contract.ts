@@ -29,7 +29,7 @@ export const backup = z.looseObject({
   takenAt: instant,
   /** The till that took it. */
   terminalId: id,
-  /** The house that the backup belongs to. */
+  /** The venue that the backup belongs to. */
   ownerId: id,
   bytes: z.number(),
   /** Absent until the backup has been checked. */
@@ -49,7 +49,7 @@ const backupsState = z.looseObject({
   folder: backupFolder,
   /** Whether a folder that an admin chose is on the same disk as the till's data. Absent if that is not known. */
   isOnOwnDisk: z.boolean().optional(),
-  /** The house of this cluster; absent before its first backup. */
+  /** The venue of this cluster; absent before its first backup. */
   ownerId: id.optional(),
   /** The time of the next automatic backup, if this till takes them. */
   nextAt: instant.optional(),

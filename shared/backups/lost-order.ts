@@ -26,7 +26,7 @@ const lostOrder = lostSale
     happened: z.array(
       z.looseObject({ action: z.string(), at: instant, terminalId: id, byName: z.string().optional() }),
     ),
-    /** Name, telephone and e-mail, as far as they are known. */
+    /** Name, telephone and email, as far as they are known. */
     customer: z.array(z.string()),
     /** `code` is a gift card's. */
     money: z.array(leftOver.shape.money.element.extend({ code: z.string().optional() })),

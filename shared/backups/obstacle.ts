@@ -11,7 +11,7 @@ import { z } from 'zod'
  * - `till`: `terminalId` gave one of its numbers, and has not compared its journal since;
  * - `number`: another order has one of its numbers by now;
  * - `changed`: the order was changed in another way since;
- * - `level`: steps come back only in a house whose tills are all updated;
+ * - `level`: steps come back only in a venue whose tills are all updated;
  * - `unknown`: no record says what the step made of the order.
  */
 export const obstacle = z.looseObject({

@@ -23,8 +23,8 @@ export type NodeCopy = z.infer<typeof nodeCopy>
 
 /**
  * Recovery for a till whose own nodes do not start. Nobody can sign in then, so anyone at the till may call these, but
- * only then. The calls of a restore also serve a house without staff, and an admin of a running house.
- * Nothing is ever deleted: the old data is put aside.
+ * only then. The calls of a restore also serve a venue without staff, and an admin of a running venue. Nothing is ever
+ * deleted: the old data is put aside.
  */
 export const rescueContract = {
   /** The data of each node, the most up to date first. */
@@ -38,7 +38,7 @@ export const rescueContract = {
     .errors(refusing('RESCUE_FAILED', 'BAD_PATH', 'NOT_OWN_CLUSTER')),
   /** Tries to start again. */
   startAgain: writes('anyone').output(done),
-  /** Puts all the house's data aside, except its backups, and starts with an empty cluster. */
+  /** Puts all the venue's data aside, except its backups, and starts with an empty cluster. */
   beginAnew: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
   /** Rebuilds all nodes from the most up-to-date whole node, and starts again. */
   rebuild: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),

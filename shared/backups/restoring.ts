@@ -42,18 +42,18 @@ export const restorePreview = z.looseObject({
   lastAt: instant.optional(),
   orders: z.number(),
   violations: z.number(),
-  /** The house that this till has now, if the backup is of another one. */
+  /** The venue that this till has now, if the backup is of another one. */
   replaces: z.looseObject({ houseName: z.string().optional() }).optional(),
   /** Below level 5, only sales come back. */
   comesBack: z.enum(['changes', 'sales']),
-  /** Who knows `lacks`: the running house, only this computer's journals, or nobody here. */
+  /** Who knows `lacks`: the running venue, only this computer's journals, or nobody here. */
   knownFrom: z.enum(['house', 'journal', 'nothing']),
   lacks: z.array(lacked),
-  /** The backup has changes that the running house lacks, because that came from an older one. */
+  /** The backup has changes that the running venue lacks, because that came from an older one. */
   hasMore: z.boolean().optional(),
-  /** The baskets that were put aside since. None comes back. Known only while the house runs. */
+  /** The baskets that were put aside since. None comes back. Known only while the venue runs. */
   aside: z.array(z.looseObject({ customerName: z.string(), tickets: z.number() })).optional(),
-  /** The house's other tills. `isOn` is known only while the house runs. */
+  /** The venue's other tills. `isOn` is known only while the venue runs. */
   tills: z.array(z.looseObject({ terminalId: id, name: z.string(), isOn: z.boolean().optional() })),
 })
 export type RestorePreview = z.infer<typeof restorePreview>
@@ -69,7 +69,7 @@ export const restoreProgress = z.discriminatedUnion('is', [
     toDecide: z.number(),
     /** The names of the tills that have not compared their journals yet. */
     awaited: z.array(z.string()),
-    /** How many e-mails may have gone out, and wait in the outbox for a person's decision. */
+    /** How many emails may have gone out, and wait in the outbox for a person's decision. */
     uncertainMail: z.number().optional(),
   }),
 ])

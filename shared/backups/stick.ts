@@ -3,7 +3,7 @@ import { instant } from '../events/event'
 
 /** The backups that leave the building on a USB stick. */
 export const stick = z.looseObject({
-  /** Thirty digits in groups of five. It opens every stick of this house. */
+  /** Thirty digits in groups of five. It opens every stick of this venue. */
   stickKey: z.string(),
   last: z.looseObject({ at: instant, folder: z.string() }).optional(),
 })

@@ -1,13 +1,13 @@
 import { clockOffsetMs } from './local-time'
 
-/** An instant with its business day and hour at the house. */
+/** An instant with its business day and hour at the venue. */
 export interface VenueMoment {
   at: number
   /** The business day, in days since 1970-01-01. */
   day: number
   /** 1 is Monday, 7 is Sunday. */
   weekday: number
-  /** On the house's clock, 0 to 23. */
+  /** On the venue's clock, 0 to 23. */
   hour: number
 }
 
@@ -26,7 +26,7 @@ const mostRemembered = 100_000
 export const usualDayStart = '04:00'
 
 /**
- * Returns a function that gives the house's business day and hour of an instant.
+ * Returns a function that gives the venue's business day and hour of an instant.
  * @param timeZone IANA name, such as `Europe/Dublin`
  * @param startsAt when a business day begins, such as `04:00`, so that a late show's sales count on its own evening
  */

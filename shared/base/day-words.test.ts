@@ -5,7 +5,7 @@ const named = (typed: string) => daysNamed(typed, Date.parse('2026-12-25T01:00:0
 /** Saturday 26 December, 09:30 in Auckland. */
 const start = '2026-12-25T20:30:00Z'
 
-it('reads days and times on the clock of the house', () => {
+it('reads days and times on the clock of the venue', () => {
   const isOn = (typed: string) => named(typed)?.isOn({ start })
   const meant = ['Saturday', 'sat', '26 dec', 'December 26th', 'tomorrow', '9:30']
   expect(meant.filter(isOn)).toEqual(meant)

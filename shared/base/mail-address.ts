@@ -17,7 +17,7 @@ export function withPlainDomain(address: string): string {
 }
 
 /**
- * The one rule for e-mail addresses: one address without a name, in which nothing can end a header or begin a second
+ * The one rule for email addresses: one address without a name, in which nothing can end a header or begin a second
  * address. Both spellings of a domain give the same result.
  */
 export const mailAddress = z

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** Where a device of the counter listens in the house's network. */
+/** Where a device of the counter listens in the venue's network. */
 export const networkAddress = z.object({
   host: z
     .string()

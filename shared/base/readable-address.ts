@@ -5,7 +5,7 @@ import { withPlainDomain } from './mail-address'
 const mixesScripts = (label: string) =>
   /\p{sc=Latin}/u.test(label) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(label)
 
-/** A stored e-mail address as people write it: `ute@bühne.example`. Typed in again, it gives the same address. */
+/** A stored email address as people write it: `ute@bühne.example`. Typed in again, it gives the same address. */
 export function readableAddress(address: string): string
 export function readableAddress(address: string | undefined): string | undefined
 export function readableAddress(address: string | undefined) {

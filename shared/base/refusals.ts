@@ -65,7 +65,7 @@ export const callRefusals = {
   /** Etcd rejected the account or the request itself; a retry would fail too. */
   CLUSTER_REFUSED: { status: 502, data: z.looseObject({ why: z.enum(['not-allowed', 'not-accepted']) }) },
   UPDATE_NEEDED: { status: 409, data: z.looseObject({ key: z.string() }) },
-  /** The value to be stored needs a higher level of the house. */
+  /** The value to be stored needs a higher level of the venue. */
   HOUSE_NOT_RAISED: { status: 409, data: none },
   UNREADABLE: { status: 500, data: z.looseObject({ key: z.string() }) },
 } as const

@@ -11,7 +11,7 @@ import { message } from './message'
 import { operatingSystem } from './paths'
 import { venueLanguages } from './venue-languages'
 
-/** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
+/** What the sign-in screen needs before anybody is signed in. It has passwords only for demo users. */
 const welcome = z.looseObject({
   version: z.string(),
   /** What a person types before a subcommand on this computer. */
@@ -19,16 +19,16 @@ const welcome = z.looseObject({
   terminalId: z.string(),
   venueName: z.string().optional(),
   timeZone: z.string(),
-  /** When the house's day of sales begins, such as `04:00`. */
+  /** When the venue's day of sales begins, such as `04:00`. */
   businessDayStartsAt: z.string().optional(),
   charges,
   goods: goodsOnSale.optional(),
   languages: venueLanguages.optional(),
   /** The card device of this till. */
-  /** The house has this release's level, or rises to it by itself. Otherwise an admin must switch the new features on. */
+  /** The venue has this release's level, or rises to it by itself. Otherwise an admin must switch the new features on. */
   isSwitchedOn: z.boolean().optional(),
   cardDevice: cardDeviceKind.optional(),
-  /** Nobody can sign in yet: the page offers to make the first admin, or to load the demonstration. */
+  /** Nobody can sign in yet: the page offers to make the first admin, or to load the demo. */
   empty: z.boolean(),
   demoUsers: z.array(z.looseObject({ username: z.string(), name: z.string(), role, password: z.string() })),
 })

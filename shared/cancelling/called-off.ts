@@ -36,7 +36,7 @@ export const isManualTicketDueBack = (order: Order): boolean =>
 export const isDueToCard = (order: Order, payment: Payment): boolean =>
   payment.method === 'card' && dueFor(order, payment).some(own => isCalledOff(order, own))
 
-/** What goes back for these tickets when the house calls their performance off: their price and their fees. */
+/** What goes back for these tickets when the venue calls their performance off: their price and their fees. */
 export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>
   unplaced(order).length > 0
     ? order.totalMinor
@@ -96,7 +96,7 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[]
   })
 }
 
-/** Whether the tickets were paid, and their money is still in the house, so that it can pay for another date. */
+/** Whether the tickets were paid, and their money is still in the venue, so that it can pay for another date. */
 export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
   refunds.some(own => own.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(

@@ -53,7 +53,7 @@ const party = z.looseObject({
   ]),
   /** They booked after the postponement, or have made their choice since, and so know what became of the date. */
   knowsDate: z.boolean(),
-  /** Whether the e-mail with the news goes out three hours before the start. Absent while they have none. */
+  /** Whether the email with the news goes out three hours before the start. Absent while they have none. */
   mail: z.enum(['in-time', 'late']).optional(),
   money: z.array(part),
 })

@@ -178,7 +178,7 @@ export const clusterEvent = z.looseObject({
     'room-not-made',
     'new-limit',
     'errors-found',
-    // Where the house's computers are the cluster. `node` is then a computer's name.
+    // Where the venue's computers are the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',
     'now-voter',

@@ -51,7 +51,7 @@ export const voucherSettings = z.strictObject({
 })
 export type VoucherSettings = z.infer<typeof voucherSettings>
 
-/** `reading` is the text that was sent; `code` is how the house spells it. */
+/** `reading` is the text that was sent; `code` is how the venue spells it. */
 const knownCode = z.looseObject({
   kind: z.enum(['ticket', 'gift', 'voucher']),
   reading: z.string(),
@@ -74,7 +74,7 @@ export const codesContract = {
     .input(z.strictObject({ code: nameId }))
     .output(gift)
     .errors(refusing('NOT_FOUND')),
-  /** A scanner's keys can be read in several ways. Answers with the first reading that the house knows. */
+  /** A scanner's keys can be read in several ways. Answers with the first reading that the venue knows. */
   recognise: reads('cashier')
     .input(z.strictObject({ readings: z.array(z.string().max(400)).max(4) }))
     .output(z.looseObject({ known: knownCode.optional() })),
@@ -86,7 +86,7 @@ export const codesContract = {
     .input(partOfList)
     .output(z.looseObject({ gifts: z.array(gift), more: z.boolean() })),
 
-  /** What the house owes on all its gift cards now, by currency. */
+  /** What the venue owes on all its gift cards now, by currency. */
   giftsOwed: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ owedMinor: z.record(z.string(), z.number()) })),

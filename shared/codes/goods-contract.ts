@@ -38,7 +38,7 @@ export type WantedPiece = z.infer<typeof wantedPiece>
 export const wantedGoods = z.array(wantedPiece).min(1).max(goodsLimits.pieces)
 
 /**
- * What a page needs to sell goods. `isRaised`: the house is at the level of goods and deposits, or rises to it with the
+ * What a page needs to sell goods. `isRaised`: the venue is at the level of goods and deposits, or rises to it with the
  * first of them. Otherwise it takes neither. `takesDonations` says the same of donations.
  */
 export const goodsOnSale = z.looseObject({

@@ -3,7 +3,7 @@ import { goodsMinor, leftMinor, taxIn } from '../orders/order-rules'
 import { countsAsRevenue, stateOf } from '../orders/order-states'
 import { sum } from '../orders/worth'
 
-/** How many articles a house lists, how many pieces one order has, and how many of them are gift cards. */
+/** How many articles a venue lists, how many pieces one order has, and how many of them are gift cards. */
 export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
 
 /** The goods that no step has taken back; none for a released or voided order. */
@@ -53,7 +53,7 @@ export interface GoodsFlow {
   kind: 'sale' | 'refund'
   line: GoodsLine
   quantity: 1 | -1
-  /** With tax. For an article it is revenue; for a gift card it is a debt of the house. */
+  /** With tax. For an article it is revenue; for a gift card it is a debt of the venue. */
   paidMinor: number
   taxMinor: number
   at: string

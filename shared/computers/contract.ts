@@ -9,7 +9,7 @@ const id = z.string().max(100)
 const done = z.looseObject({})
 const changes = writes('admin').errors(refusing('COMPUTERS_REFUSED'))
 
-/** Which computers keep the house's data. Each change returns at once, and `standstill.house` shows how it goes on. */
+/** Which computers keep the venue's data. Each change returns at once, and `standstill.house` shows how it goes on. */
 export const computersContract = {
   /** With one vote, `main` gets it: by default this computer if it votes, else the one that leads. */
   setVotes: changes.input(z.strictObject({ votes: z.literal([1, 3]), main: id.optional() })).output(done),

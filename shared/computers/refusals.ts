@@ -3,7 +3,7 @@ import { z } from 'zod'
 const reason = z.enum([
   /** No computer was invited to keep the data yet. */
   'not-shared',
-  /** The house has no such computer any more. */
+  /** The venue has no such computer any more. */
   'unknown',
   /** A computer cannot shut itself out. */
   'itself',
@@ -19,9 +19,9 @@ const reason = z.enum([
   'sells',
   /** No take-over here: the computer `detail` has more. */
   'further',
-  /** This computer votes, so it cannot leave for another house. */
+  /** This computer votes, so it cannot leave for another venue. */
   'votes',
-  /** This computer's etcd is older than the house's, which is `detail` and could not be fetched. */
+  /** This computer's etcd is older than the venue's, which is `detail` and could not be fetched. */
   'older-etcd',
   /** A take-over or restore is under way. */
   'busy',

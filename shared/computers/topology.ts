@@ -30,7 +30,7 @@ const computer = z.object({
   isThis: z.boolean(),
   /** The main computer is the only `voter`. A computer is a `copy` once it has everything. */
   role: z.enum(['voter', 'copy', 'till']),
-  /** It stays in the house, so it may become the copy or get a vote. */
+  /** It stays in the venue, so it may become the copy or get a vote. */
   keepsData: z.boolean(),
   isOn: z.boolean(),
   /** When this computer last heard it; only while it is silent. */
@@ -73,7 +73,7 @@ const stop = z.discriminatedUnion('is', [
 ])
 export type Stop = z.infer<typeof stop>
 
-/** The computers of a house, as one of them sees them. */
+/** The computers of a venue, as one of them sees them. */
 export const topology = z.object({
   /** One computer has the data; a main computer and a copy; a vote each; or a cluster that `others` run. */
   way: z.enum(['one', 'copy', 'three', 'others']),
@@ -82,7 +82,7 @@ export const topology = z.object({
   canSell: z.boolean(),
   /** How many computers may fail now, whichever they are, while selling goes on. */
   mayFail: z.number(),
-  /** What the house has chosen. The voters may be fewer, while it changes or lacks a computer. */
+  /** What the venue has chosen. The voters may be fewer, while it changes or lacks a computer. */
   votes: z.literal([1, 3]),
   /** A computer is joining, or votes are moving. */
   isChanging: z.boolean(),

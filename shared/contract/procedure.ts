@@ -10,7 +10,7 @@ export interface ProcedureMeta {
   writes: boolean
   /** The step that a supervisor's `approval` in its input must have been given for. */
   step?: StepName
-  /** An outpost serves it, also while the terminal is not up. */
+  /** An offline service serves it, also while the terminal is not up. */
   isOfOfflineService?: true
 }
 

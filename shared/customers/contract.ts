@@ -23,7 +23,7 @@ const someCustomers = z.looseObject({ customers: z.array(buyerName) })
 
 /** The people who buy, as the counter needs them. A walk-up needs no name. */
 export const customersContract = {
-  /** Matches word prefixes of the name, e-mail, telephone number or username; the best match first. */
+  /** Matches word prefixes of the name, email, telephone number or username; the best match first. */
   find: reads('cashier')
     .input(z.strictObject({ text: z.string().max(120), limit: z.number().int().min(1).max(50) }))
     .output(someCustomers),

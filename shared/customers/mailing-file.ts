@@ -7,7 +7,7 @@ import { firstAndLast } from './surname'
 /** How a file reaches people. It has no other means, since they have agreed only to this one. */
 const reachedBy = { newsletter: 'email', presenters: 'email', post: 'address', telephone: 'phone' } as const
 
-/** The headings are English in every house, because newsletter services recognise those. */
+/** The headings are English in every venue, because newsletter services recognise those. */
 function cellsOf(person: Recipient, purpose: Purpose): Record<string, string> {
   const { name, email = '', phone = '', language = '', consent } = person
   const { address, postalCode, city, country } = addressFields(person)

@@ -6,7 +6,7 @@ import { instant } from '../events/event'
 export const purposes = ['newsletter', 'post', 'telephone', 'presenters'] as const
 export type Purpose = (typeof purposes)[number]
 
-/** How the house learned of a customer's yes or no. */
+/** How the venue learned of a customer's yes or no. */
 export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program'] as const
 export type ConsentSource = (typeof consentSources)[number]
 
@@ -20,7 +20,7 @@ export const consent = z.looseObject({
 
 export const longestAddress = 300
 
-/** What the house knows of a customer. The `user:` key is the one place for it. */
+/** What the venue knows of a customer. The `user:` key is the one place for it. */
 export const profile = z.object({
   username: nameId,
   name: z.string().min(1).max(120),
@@ -47,7 +47,7 @@ export const profile = z.object({
   /** This record is a double of that customer, who names it among their `doubles`. */
   mergedInto: nameId.optional(),
   doubles: z.array(nameId).optional(),
-  /** Makes the customer an organiser, who may see the events of this presenter. */
+  /** Makes the customer a promoter, who may see the events of this presenter. */
   presenter: z.string().min(1).max(160).optional(),
   /** Absent for customers of releases before 0.10.0, unless the rule for old names has had to date them. */
   createdAt: instant.optional(),
@@ -61,7 +61,7 @@ export type Profile = z.infer<typeof profile>
 /** What stands in place of an erased name. Earlier releases cannot read an empty one. */
 export const noName = '–'
 
-/** How long a house keeps personal data. */
+/** How long a venue keeps personal data. */
 export const retention = z.object({
   /** Names are erased after so many months without a visit. Absent: never. */
   months: z.number().int().min(3).max(240).optional(),
@@ -74,5 +74,5 @@ export const usualRetention: Retention = { invoiceYears: 10 }
 
 /** The last day on which bookkeeping needs the address of an invoice, such as `2036-12-31`. */
 export const invoiceKeptUntil = (issuedAt: string, { invoiceYears }: Retention): string =>
-  // The year is that of the earliest time zone, so that no house keeps an invoice of New Year's night too briefly.
+  // The year is that of the earliest time zone, so that no venue keeps an invoice of New Year's night too briefly.
   `${new Date(Date.parse(issuedAt) + 14 * 3_600_000).getUTCFullYear() + invoiceYears}-12-31`

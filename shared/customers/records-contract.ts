@@ -36,7 +36,7 @@ const personView = z.looseObject({
 })
 export type PersonView = z.infer<typeof personView>
 
-/** Everything that the house has stored about a person. */
+/** Everything that the venue has stored about a person. */
 const personExport = z.looseObject({
   format: z.literal('ticketcd-person/1'),
   exportedAt: z.string(),

@@ -26,7 +26,7 @@ const secondCashierState = z.looseObject({
 })
 export type SecondCashierState = z.infer<typeof secondCashierState>
 
-/** The demonstration's second cashier, who sells at a terminal of her own. A real house refuses all of this. */
+/** The demo's second cashier, who sells at a terminal of her own. A real venue refuses all of this. */
 export const secondCashierContract = {
   /** Her state, now and at each change. While a page reads it, she prefers the event that the page shows. */
   state: reads('cashier')

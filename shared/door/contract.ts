@@ -21,7 +21,7 @@ const performance = z.object({ eventId: z.string(), name: z.string(), start: z.s
 
 export const verdict = z.object({
   result: doorResult,
-  /** For `ask`: the house's question for this price, or else what only the cluster could tell. */
+  /** For `ask`: the venue's question for this price, or else what only the cluster could tell. */
   question: z.string().optional(),
   doubt: z.enum(['key', 'paid', 'left', 'gone', 'old-paper', 'old-door']).optional(),
   /** The ticket is genuine, and newer than the door's list. */
@@ -98,7 +98,7 @@ const doorState = z.object({
   /** Guests may come in again, or their performance was called off. */
   scansOut: z.boolean(),
   tally,
-  /** The people in the house, also those without a valid ticket. */
+  /** The people in the venue, also those without a valid ticket. */
   heads: z.number(),
   /** Where phones connect, each with tonight's code. */
   phoneAddresses: z.array(z.string()),

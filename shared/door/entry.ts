@@ -32,13 +32,13 @@ export type Way = z.infer<typeof way>
 export const passage = z.looseObject({
   scanId: id,
   way,
-  /** By the house's clock, and later than every passage of the ticket that the door knew. */
+  /** By the venue's clock, and later than every passage of the ticket that the door knew. */
   at: instant,
   terminalId: id,
   door: z.string().optional(),
   /** Who was signed in, or had opened the door. */
   by: nameId.optional(),
-  /** `scan`, `name`, `sale`, `program`, or `import` for a scan of the house's earlier system. */
+  /** `scan`, `name`, `sale`, `program`, or `import` for a scan of the venue's earlier system. */
   how: z.string(),
   /** The result that the usher overruled, or the question that was answered. */
   despite: z.string().optional(),

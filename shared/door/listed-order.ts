@@ -18,7 +18,7 @@ export interface ListedTicket
   issue: number
   /** The season card that stands for it, with its valid printing. */
   card?: { holderId: string; issue: number; paper: Paper }
-  /** It has no paper but this barcode of the house's earlier system, which its whole party shares. */
+  /** It has no paper but this barcode of the venue's earlier system, which its whole party shares. */
   partyCode?: string | undefined
   gone?: 'refunded' | 'replaced' | undefined
 }

@@ -32,7 +32,7 @@ export type ProvisionalCount = z.infer<typeof provisionalCount>
 
 const drawersState = z.looseObject({
   rules: drawerRules.loose(),
-  /** The house's business day. A tray's shift of an earlier day sells no more. */
+  /** The venue's business day. A tray's shift of an earlier day sells no more. */
   today: businessDay,
   /** The currency of a new shift. */
   currency,
@@ -118,7 +118,7 @@ const mayFail = refusing('SHIFT_IS', 'NOT_FOUND', 'EDITED_MEANWHILE', 'PAPER_NUM
 
 /** Drawers, their shifts and movements. The page generates `operationId`, and keeps it through all tries. */
 export const drawersContract = {
-  /** The drawers of the house, now and at each change. */
+  /** The drawers of the venue, now and at each change. */
   state: reads('cashier').output(eventIterator(drawersState)),
 
   /**
@@ -155,7 +155,7 @@ export const drawersContract = {
           reason: z.string().trim().max(300),
           corrects: shiftMark.optional(),
           witness: witness.optional(),
-          /** Nobody is there to approve a cash out. The house may allow that. */
+          /** Nobody is there to approve a cash out. The venue may allow that. */
           isAlone: z.boolean().optional(),
           /** Refuses more than the drawer or the safe should hold, so that the page can ask first. */
           unlessShort: z.boolean().optional(),
@@ -236,9 +236,9 @@ export const drawersContract = {
       }),
     ),
 
-  /** The last numbers that the house and this till are known to have given. */
+  /** The last numbers that the venue and this till are known to have given. */
   lastNumbers: reads('cashier').input(z.strictObject({})).output(paperNumbers),
-  /** Answers `asksPaperOf` for the whole house. A series that is left out has no higher number on paper. */
+  /** Answers `asksPaperOf` for the whole venue. A series that is left out has no higher number on paper. */
   goOnAfter: writes('cashier')
     .input(z.strictObject({ operationId: id, numbers: somePaperNumbers }))
     .output(done)

@@ -3,7 +3,7 @@ import { businessDay } from './shift-mark'
 
 const last = z.number().int().min(0)
 
-/** The last numbers that the house has given to its shifts, movements, Z reports and settlements. */
+/** The last numbers that the venue has given to its shifts, movements, Z reports and settlements. */
 export const lastNumbers = z.object({
   lastShift: last,
   lastMovement: last,

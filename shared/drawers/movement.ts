@@ -6,7 +6,7 @@ import type { Role } from '../users/roles'
 import { type DrawerRules, usualCashOutMinor } from './shift'
 import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 
-/** `drawer` is the one that the movement is made for; `outside` is no drawer of the house. */
+/** `drawer` is the one that the movement is made for; `outside` is no drawer of the venue. */
 type End = 'drawer' | 'safe' | 'outside'
 
 /** The movements that people make: where the cash comes from and goes to, and who may move it. */
@@ -32,7 +32,7 @@ export const madeKind = z.enum(Object.keys(movementWays) as MadeKind[])
 export const movementKind = z.enum([...madeKind.options, 'float', 'takings', 'no-shift', 'other'])
 export type MovementKind = z.infer<typeof movementKind>
 
-/** Cash that goes into or out of a drawer without a sale. Movements are numbered through the whole house. */
+/** Cash that goes into or out of a drawer without a sale. Movements are numbered through the whole venue. */
 export const movement = z.looseObject({
   number: z.number().int().min(1),
   day: businessDay,
@@ -61,7 +61,7 @@ export type Movement = z.infer<typeof movement>
 export const witness = z.strictObject({ username: nameId, pin: z.string().max(40) })
 export type Witness = z.infer<typeof witness>
 
-/** Whether a movement takes more cash out of the house than a cashier may by herself. */
+/** Whether a movement takes more cash out of the venue than a cashier may by herself. */
 export const isAboveCashOutLimit = (
   { kind, amountMinor }: Pick<Movement, 'kind' | 'amountMinor'>,
   { cashOutUpToMinor = usualCashOutMinor }: DrawerRules,

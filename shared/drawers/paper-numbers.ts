@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { numberPrefix, numberText } from '../orders/numbers'
 
-/** The series that stand on paper: the house's, and those of one till. */
+/** The series that stand on paper: the venue's, and those of one till. */
 export const venueSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
 export const tillSeries = ['lastOrder', 'lastReceipt', 'lastInvoice'] as const
 export const paperSeries = z.enum([...venueSeries, ...tillSeries])
@@ -12,7 +12,7 @@ export const paperNumbers = z.record(paperSeries, last)
 export type PaperNumbers = z.infer<typeof paperNumbers>
 export const somePaperNumbers = z.partialRecord(paperSeries, last)
 
-/** The numbers as a Z report prints them: the house's, and those of its tills by their ids. */
+/** The numbers as a Z report prints them: the venue's, and those of its tills by their ids. */
 export const printedNumbers = z.looseObject({
   house: z.record(z.string(), last),
   tills: z.record(z.string(), z.record(z.string(), last)),
@@ -41,7 +41,7 @@ export const wrongNumber = z.looseObject({
 })
 export type WrongNumber = z.infer<typeof wrongNumber>
 
-/** More than a busy house gives in the months that a backup may be old. */
+/** More than a busy venue gives in the months that a backup may be old. */
 const skipsAtMost: PaperNumbers = {
   lastZ: 1_000,
   lastShift: 1_000,

@@ -61,7 +61,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
     !before || (flow.operationId ? isMeant(flow.operationId) : isSold)
   const flows = flowsOf(after).filter(isNow)
   const moved = moneyMoved(change)
-  // A refund that the guest leaves to the house moves no money.
+  // A refund that the guest leaves to the venue moves no money.
   const money = moved.filter(({ method }) => method !== 'donation')
   const donated = moved.filter(own => !money.includes(own))
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))

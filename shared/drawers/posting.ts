@@ -7,7 +7,7 @@ import { businessDay, shiftMark } from './shift-mark'
 
 const signed = z.number().int()
 
-/** How many, and for how much. The amount is negative for what the house gives back. */
+/** How many, and for how much. The amount is negative for what the venue gives back. */
 export const tally = z.looseObject({ count: signed, amountMinor: signed })
 
 /**

@@ -55,19 +55,19 @@ export const draft = terms.extend({
   netMinor: figure,
   /** The ticket sales that were paid by card, if a commission was agreed. */
   cardMinor: figure.optional(),
-  /** What the organiser has earned by the terms, before costs. */
+  /** What the promoter has earned by the terms, before costs. */
   shareMinor: figure,
   /** All costs as one line. Releases up to 0.10.0 write and read only this. */
   costsMinor: amountMinor,
   costsFor: z.string().max(longestCostName),
-  /** Below zero, the organiser owes the house. */
+  /** Below zero, the promoter owes the venue. */
   dueMinor: figure,
 })
 export type Draft = z.infer<typeof draft>
 
 export const paidBy = z.enum(['cash', 'transfer'])
 
-/** A closed settlement with an organiser, or a supplement to one. It never changes. */
+/** A closed settlement with a promoter, or a supplement to one. It never changes. */
 export const settlement = z.looseObject({
   ...draft.shape,
   paidBy,
@@ -76,7 +76,7 @@ export const settlement = z.looseObject({
   /** The figures are those of the orders at this revision. */
   revision: z.number().int(),
   house: z.string(),
-  /** The lines under the house's name: its address and tax number. */
+  /** The lines under the venue's name: its address and tax number. */
   letterhead: z.array(z.string()).optional(),
   sales: sales.optional(),
   at: instant,
@@ -132,7 +132,7 @@ export function scopeOf(closed: readonly Settlement[], eventIds: readonly string
 
 /**
  * What closing would store: a new settlement, or a supplement to the one that has these events.
- * @param closed everything that the house has closed, in the order of its numbers
+ * @param closed everything that the venue has closed, in the order of its numbers
  * @returns undefined unless the events are all unsettled, or all of one settlement
  */
 export function draftOf(closed: readonly Settlement[], choice: Choice, agreed: Terms): Draft | undefined {

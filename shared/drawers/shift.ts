@@ -99,7 +99,7 @@ export const drawer = z.looseObject({
 })
 export type Drawer = z.infer<typeof drawer>
 
-/** How a house handles its cash. */
+/** How a venue handles its cash. */
 export const drawerRules = z.object({
   /** There is no cash without a shift. */
   isRequired: z.boolean(),
@@ -114,7 +114,7 @@ export const drawerRules = z.object({
 })
 export type DrawerRules = z.infer<typeof drawerRules>
 
-/** The rules of a house that has never set any. */
+/** The rules of a venue that has never set any. */
 export const usualRules: DrawerRules = { isRequired: false, printsSlips: true, witnessFromMinor: null }
 
 export const usualCashOutMinor = 50_00

@@ -6,10 +6,10 @@ const basisPoints = z.number().int().min(0).max(10_000)
 export const mostCosts = 40
 export const longestCostName = 160
 
-/** What was agreed with an organiser. A supplement has the terms of its settlement, and only costs that are new. */
+/** What was agreed with a promoter. A supplement has the terms of its settlement, and only costs that are new. */
 export const terms = z.object({
   shareBasisPoints: basisPoints,
-  /** The organiser gets this if the share is less. */
+  /** The promoter gets this if the share is less. */
   guaranteeMinor: amountMinor.optional(),
   /** Of the ticket sales that were paid by card. */
   commissionBasisPoints: basisPoints.optional(),
@@ -28,7 +28,7 @@ export const isPlainShare = (of: Partial<Record<keyof Terms, unknown>>): boolean
 
 const partOf = (minor: number, points = 0) => Math.round((minor * points) / 10_000)
 
-/** From the net to what the organiser has earned before costs. Commission and royalties come off before the net is shared. */
+/** From the net to what the promoter has earned before costs. Commission and royalties come off before the net is shared. */
 export function applyTerms(agreed: Terms, netMinor: number, cardMinor: number) {
   const commissionMinor = partOf(cardMinor, agreed.commissionBasisPoints)
   const royaltyMinor = partOf(netMinor, agreed.royaltyBasisPoints)

@@ -8,7 +8,7 @@ const lineBytes = 75
 export interface CalendarEntry {
   event: Event
   place: EventPlace
-  /** The event's page, if the house has a public address. */
+  /** The event's page, if the venue has a public address. */
   url?: string | undefined
 }
 

@@ -34,7 +34,7 @@ export const eventSummary = z.looseObject({
   fromMinor: z.number().optional(),
   capacity: z.number(),
   left: z.number(),
-  /** Those are all wheelchair places and companions' seats, so that the house is sold out for most guests. */
+  /** Those are all wheelchair places and companions' seats, so that the venue is sold out for most guests. */
   isOnlyAccessLeft: z.boolean().optional(),
   sold: z.number(),
   /** Absent if none is. */
@@ -93,7 +93,7 @@ export const inventory = z.looseObject({
   standing: z.array(standingArea).optional(),
   fixtures: z.array(fixture).optional(),
   ticketTypes: z.array(ticketType),
-  /** The house's list of price types, in the order of their keys. */
+  /** The venue's list of price types, in the order of their keys. */
   priceTypes: z.array(price.pick({ priceType: true, name: true })).optional(),
   /** Absent until a manager changes them. */
   holdRules: holdRules.optional(),
@@ -142,7 +142,7 @@ export const eventsContract = {
   feed: reads('cashier').input(z.strictObject({ resume })).output(listFeedOf(eventSummary)),
   /** The same events without their sales, for the screens that need no sign-in. */
   programme: reads('anyone').input(z.strictObject({ resume })).output(listFeedOf(announcedEvent)),
-  /** One event's house, live. */
+  /** One event's venue, live. */
   inventory: reads('cashier')
     .input(z.strictObject({ eventId: id, resume }))
     .output(feedOf(inventory, inventoryChange))

@@ -9,7 +9,7 @@ export const instant = z.iso.datetime()
 export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'archived', 'other'])
 export type EventStatus = z.infer<typeof eventStatus>
 
-/** Why a performance is cancelled or postponed, in a manager's words for the guests' e-mail. */
+/** Why a performance is cancelled or postponed, in a manager's words for the guests' email. */
 export const reasonForGuests = z.string().trim().min(1).max(300)
 
 /**
@@ -88,7 +88,7 @@ export const event = z.looseObject({
 })
 export type Event = z.infer<typeof event>
 
-/** A part of an event's house. The area owns its slots: whatever is sold there claims one of them. */
+/** A part of an event's venue. The area owns its slots: whatever is sold there claims one of them. */
 export const area = z.discriminatedUnion('kind', [
   z.looseObject({
     kind: z.literal('seated'),
@@ -127,7 +127,7 @@ export const price = z.looseObject({
 })
 export type Price = z.infer<typeof price>
 
-/** A price without its amount, as the house's list of price types has it. */
+/** A price without its amount, as the venue's list of price types has it. */
 export const priceKind = price.omit({ priceMinor: true })
 export type PriceKind = Pick<Price, 'priceType' | 'name' | 'party' | 'fromCount'>
 
@@ -154,7 +154,7 @@ export const ticketType = z.looseObject({
   ]),
   prices: z.array(price).min(1).max(pricesAtMost),
   limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
-  /** For a pass that is valid on some days of its event: the start of each such day on the house's clock. */
+  /** For a pass that is valid on some days of its event: the start of each such day on the venue's clock. */
   validOn: z.array(instant).optional(),
   state: z.enum(['on-sale', 'closed']),
   salesFrom: instant.optional(),
@@ -184,7 +184,7 @@ export const isNeverSold = (event: Timed & Pick<Event, 'salesFrom'>): boolean =>
 
 /**
  * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can.
- * @param timeZone the house's, in which a pass's day may have 23 or 25 hours
+ * @param timeZone the venue's, in which a pass's day may have 23 or 25 hours
  */
 export function whyNotOnSale(
   event: Event,

@@ -25,7 +25,7 @@ const edit = z
     message: 'only a location has an address',
   })
 
-/** The house's price types, ticket types, event types and locations. */
+/** The venue's price types, ticket types, event types and locations. */
 export const venueListsContract = {
   /** Each list in its order. A list always has what the events use that are not over. */
   lists: reads('manager').output(z.record(z.enum(listNames), z.array(usedEntry))),

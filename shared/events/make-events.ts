@@ -60,9 +60,9 @@ const scheduled = event
   .extend({ hallId: id.optional() })
 export type Scheduled = z.infer<typeof scheduled>
 
-/** The choices for a new event of this house. */
+/** The choices for a new event of this venue. */
 const eventChoices = z.looseObject({
-  /** Absent until the house has a name and a time zone; no event can be created before that. */
+  /** Absent until the venue has a name and a time zone; no event can be created before that. */
   venueId: z.string().optional(),
   currency: z.string(),
   types: z.array(z.string()),
@@ -72,7 +72,7 @@ const eventChoices = z.looseObject({
   priceTypes: z.array(priceKind),
   /** The events that are neither over nor cancelled, drafts included, the next first. */
   schedule: z.array(scheduled).default([]),
-  /** Whether the house's level allows a ninth price, a price for a party, and one from a number of tickets. */
+  /** Whether the venue's level allows a ninth price, a price for a party, and one from a number of tickets. */
   hasAllPrices: z.boolean().default(false),
   /** The published version of each layout, and the retired versions that events are still on. */
   plans: z.array(planChoice).default([]),

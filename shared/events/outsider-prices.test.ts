@@ -19,7 +19,7 @@ const offered = (...prices: Price[]) => ({
   organisers: pricesForPromoters({ prices }),
 })
 
-it('offers nobody a comp, only programs a carer’s ticket, and no organiser a family’s price', () => {
+it('offers nobody a comp, only programs a carer’s ticket, and no promoter a family’s price', () => {
   expect(offered(adult, family, carer, comp)).toEqual({
     programs: [adult, family, carer],
     guests: [adult, family],

@@ -13,10 +13,10 @@ export const pricesForPrograms = ({ prices }: Priced, freeToAll: readonly string
 /** Guests do not get what is free to everybody eligible, because only a cashier can look at the proof. */
 export const pricesForGuests = (type: Priced): Price[] => pricesForPrograms(type, [])
 
-/** An organiser sells nothing free, and no party's or group's price, which needs the counter's checks. */
+/** A promoter sells nothing free, and no party's or group's price, which needs the counter's checks. */
 export const pricesForPromoters = ({ prices }: Priced): Price[] => prices.filter(isPaidByOne)
 
-/** The reduced price types that every house starts with. */
+/** The reduced price types that every venue starts with. */
 const isReduction = ({ priceType }: Price) => priceType === 'child' || priceType === 'concession'
 
 /** What one person pays who shows no proof: the first such price of the ticket type. */

@@ -7,7 +7,7 @@ import { isSameName, type ListEntry, type PostalAddress } from './venue-lists'
 export interface EventPlace {
   /** The event's location, such as `Market Hall`. */
   name: string
-  /** The house's name, if the place is in the house. */
+  /** The venue's name, if the place is in the venue. */
   houseName?: string
   /** Absent where it is not known. */
   address?: PostalAddress
@@ -20,13 +20,13 @@ export interface EventPlace {
 interface KnownPlaces {
   venue: Pick<Venue, 'name' | 'address' | 'postalCode' | 'city' | 'timeZone'> | undefined
   hallNames: readonly string[]
-  /** The entries of the house's list of locations that say where they are. */
+  /** The entries of the venue's list of locations that say where they are. */
   locations: readonly ListEntry[]
 }
 
 /**
- * The list of locations decides where a place is. Where it is silent, the house's halls are in the house, and any other
- * place has no address: the house's street could send a guest to the wrong end of town.
+ * The list of locations decides where a place is. Where it is silent, the venue's halls are in the venue, and any other
+ * place has no address: the venue's street could send a guest to the wrong end of town.
  */
 export function placeOf(
   { location: name, plan }: Pick<Event, 'location' | 'plan'>,

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { Refusal } from '../contract/refusals'
 import { event, price, ticketType } from './event'
 
-/** The lists of a house, each with the shape of its names. */
+/** The lists of a venue, each with the shape of its names. */
 export const listedNames = {
   priceTypes: price.shape.name,
   ticketTypes: ticketType.shape.name,
@@ -19,7 +19,7 @@ export const postalAddress = z.object({
 })
 export type PostalAddress = z.infer<typeof postalAddress>
 
-/** A location is in the house, or at an address of its own. */
+/** A location is in the venue, or at an address of its own. */
 export const whereabouts = z.union([z.literal('house'), postalAddress])
 
 /** A price type has an id and its terms, and a location may say where it is. */

@@ -63,7 +63,7 @@ describe('which seats are neighbours', () => {
     expect(labelsIn(sectionOf([at(0, 1, 2.8, 3.8, 5.6, 6.6)])).sort()).toEqual(['0 1', '2 3', '4 5'])
   })
 
-  it('takes wide seats in two rows for one part of the house', () => {
+  it('takes wide seats in two rows for one part of the venue', () => {
     const rows = [0, 2.5].map(y => times(4, n => ({ x: 2 * n, y })))
     expect(best(partOf(sectionOf(rows)), { count: 6 })).toMatchObject({ pieces: 2, patches: 1 })
   })

@@ -9,7 +9,7 @@ export interface Block {
   row: string
   isTable: boolean
   seats: readonly Seat[]
-  /** Each seat's distance from the best point of the house, in seat widths, and what its grade and its view add. */
+  /** Each seat's distance from the best point of the venue, in seat widths, and what its grade and its view add. */
   costs: readonly number[]
   /** The smallest of `costs`. */
   lowestCost: number
@@ -32,7 +32,7 @@ const widestPitch = 2.5
 const bestDepth = 8
 /** A seat width sideways counts less than one further back. */
 const sidewaysWeight = 0.5
-/** One grade outweighs any position in the house. */
+/** One grade outweighs any position in the venue. */
 const gradeCost = 200
 const usualGrade = 3
 /** Every seat with a restricted view comes after all others. */

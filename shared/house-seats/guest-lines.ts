@@ -28,7 +28,7 @@ const aboutList = /\b((guest|gaste)?liste?|names|namen|updated?|tonight|today|he
 /** A folded text with such a word names a group or an occasion more often than a person. */
 const ofMany =
   /\b(of|members|staff|team|crew|cast|company|board|guests|friends|patrons|volunteers|sponsors|donors|critics|reviewers|artists|vips|opening|premiere|night|mitglieder|mitarbeiter|vorstand|ehrengaste|freikarten)\b/
-/** The lines of an e-mail around its list. */
+/** The lines of an email around its list. */
 const greeting =
   /^((hi|hello|dear|hallo|lieber?)( [^\d,]+)?[,!]$|best,$|((many )?thanks|thank you|cheers|(\w+ )?regards|best wishes|sent from|danke|vielen dank|(\S+ ){0,2}grü(ß|ss)en?|von meinem)\b)/i
 

@@ -31,7 +31,7 @@ export const importRecord = z.looseObject({
 })
 export type ImportRecord = z.infer<typeof importRecord>
 
-/** Why the house cannot take the entry `n`. `ticket` counts its tickets; `other` is whoever has that place or barcode. */
+/** Why the venue cannot take the entry `n`. `ticket` counts its tickets; `other` is whoever has that place or barcode. */
 const refusedEntry = z.object({
   n: z.number(),
   reason: z.enum([
@@ -56,13 +56,16 @@ export const listedAtMost = 200
 /** Only the till makes these entries, from records that need not fit the limits of a file. */
 const ofVenue = z.custom<Entry>()
 
-/** What the house says of entries. Only a trial has `unlisted`, and `here` for entries that would be written. */
+/** What the venue says of entries. Only a trial has `unlisted`, and `here` for entries that would be written. */
 const verdicts = z.looseObject({
   fates: z.array(fate),
   refused: z.array(refusedEntry),
-  /** What the house has now, for the first entries that differ from it. It takes only a part of some: `after` is what it then has. */
+  /**
+   * What the venue has now, for the first entries that differ from it. It takes only a part of some: `after` is what it
+   * then has.
+   */
   here: z.array(z.object({ n: z.number(), entry: ofVenue, after: ofVenue.optional() })),
-  /** The prices that the house gives the tickets of entries which leave them open. */
+  /** The prices that the venue gives the tickets of entries which leave them open. */
   priced: z.array(z.object({ n: z.number(), prices: z.array(z.number()) })),
   /** The price type that each of a file's names for a price stands for, where that is called otherwise. */
   takenAs: z.record(z.string(), z.string()),
@@ -91,7 +94,7 @@ const quota = z.looseObject({
   sold: z.number(),
   /** What its lists say that it took. */
   owesMinor: z.number(),
-  /** Of `sold`, those that the house has refunded with its own money. */
+  /** Of `sold`, those that the venue has refunded with its own money. */
   refundedHere: z.number().optional(),
   /** What it has yet to refund to guests, because the performance was called off. */
   dueMinor: z.number().optional(),
@@ -114,7 +117,7 @@ const statementRow = z.looseObject({
   listedMinor: z.number(),
   refunded: z.number(),
   refundedMinor: z.number(),
-  /** Tickets that the house has refunded with its own money. The agency still owes them. */
+  /** Tickets that the venue has refunded with its own money. The agency still owes them. */
   refundedHere: z.number(),
 })
 export type StatementRow = z.infer<typeof statementRow>
@@ -131,7 +134,7 @@ export const importsContract = {
       }),
     ),
   /**
-   * Brings in the next part of a file, or only tries it. What the house has already is not written twice, so a part may
+   * Brings in the next part of a file, or only tries it. What the venue has already is not written twice, so a part may
    * be sent again. Refused with `EDITED_MEANWHILE` if another till imports the same kind.
    */
   bring: writes('manager')
@@ -155,7 +158,7 @@ export const importsContract = {
     .input(z.strictObject({ importId: id, isTrial: z.boolean().optional() }))
     .output(undone.extend({ stay: z.array(staying) }))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** All that the house has of a kind. */
+  /** All that the venue has of a kind. */
   all: writes('manager')
     .input(z.strictObject({ kind: z.enum(kinds) }))
     .output(entriesShape(Number.MAX_SAFE_INTEGER)),

@@ -7,7 +7,7 @@ import { consent, profile, purposes } from '../customers/profile'
 import { instant, planVersionId } from '../events/event'
 import { eventDetails } from '../events/event-details'
 
-/* An entry is what one row of a file says, in the house's own terms. An export gives the same entries. */
+/* An entry is what one row of a file says, in the venue's own terms. An export gives the same entries. */
 
 /** The old system's number for it. */
 const oldId = z.string().min(1).max(200).optional()
@@ -26,7 +26,7 @@ const customer = z.strictObject({
   hasDied: z.literal(true).optional(),
   /** An answer without `at` has no date in the file. */
   consents: z.partialRecord(z.enum(purposes), consent.partial({ at: true })).optional(),
-  /** How many rows before it have the same name and postal address, and neither e-mail nor telephone. */
+  /** How many rows before it have the same name and postal address, and neither email nor telephone. */
   namesakes: z.number().int().min(1).optional(),
 })
 
@@ -67,7 +67,7 @@ const event = z.strictObject({
   /** Its state or its name says that it is not on sale, so one that an earlier file put on sale is taken off. */
   isWithheld: z.literal(true).optional(),
   isCancelled,
-  /** The house's performance whose time has changed to this one. */
+  /** The venue's performance whose time has changed to this one. */
   eventId: id.optional(),
 })
 
@@ -112,9 +112,9 @@ const sold = z.strictObject({
     /** `isWhole` goes for the coming performances that the file lacks, too. */
     hasAllDates: z.boolean().optional(),
   }),
-  /** Absent for the house's earlier system. */
+  /** Absent for the venue's earlier system. */
   agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),
-  /** One of the house's, or one that the import makes. */
+  /** One of the venue's, or one that the import makes. */
   performance: z.union([id, event]),
   /** Its start before it was postponed, unless the row names the new one. */
   soldFor: instant.optional(),
@@ -125,19 +125,19 @@ const sold = z.strictObject({
   isUncounted: z.literal(true).optional(),
   /** When these tickets were sold, if that was on another day than the rest of their order. */
   at: instant.optional(),
-  /** Only the house says so, of tickets whose guests have other places now. */
+  /** Only the venue says so, of tickets whose guests have other places now. */
   isExchanged: z.literal(true).optional(),
   /** Or else, how many more the row's party has on other places. */
   alsoExchanged: z.number().optional(),
   /** How many of a reservation's tickets were collected apart, as an order of their own. */
   splitOff: z.number().optional(),
-  /** The prices of the party's tickets that the house has refunded or exchanged. */
+  /** The prices of the party's tickets that the venue has refunded or exchanged. */
   gone: z.array(z.number()).optional(),
   currency,
   priceName: z.string().min(1).max(80).optional(),
   /** The name of the package that it is a season ticket of. */
   season: z.string().min(1).max(70).optional(),
-  /** The row has no price, so a ticket that the house has keeps its own, and a new reservation gets the house's. */
+  /** The row has no price, so a ticket that the venue has keeps its own, and a new reservation gets the venue's. */
   isUnpriced: z.literal(true).optional(),
   /** The row has one sum, which its tickets share evenly. */
   isSumShared: z.literal(true).optional(),

@@ -3,9 +3,9 @@ interface Traits {
   counts: 'made' | 'changed' | 'marked' | 'noted' | 'unchanged' | 'refused'
   /** The manager should read these rows. */
   needsLook?: true
-  /** The house has the row's tickets before anything is written. */
+  /** The venue has the row's tickets before anything is written. */
   isHere?: true
-  /** The house will not have what the row says. */
+  /** The venue will not have what the row says. */
   staysOut?: true
 }
 

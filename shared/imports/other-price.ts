@@ -2,7 +2,7 @@ import type { Entry } from './entries'
 
 type Performance = Entry<'events'>
 
-/** Whether a file names a price that the house's performance does not have. */
+/** Whether a file names a price that the venue's performance does not have. */
 export function hasOtherPrice(said: Performance, here: Performance): boolean {
   const priceFor = ({ partPrices: parts, priceMinor }: Performance, name: string) =>
     parts?.find(own => own.name === name)?.priceMinor ?? priceMinor

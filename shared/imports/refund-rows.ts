@@ -2,7 +2,10 @@ import { ticketsMinor } from '../orders/order'
 import { sharesOf } from '../seasons/shares'
 import type { Entry } from './entries'
 
-/* What a row with a minus means for the tickets of its sale. The reader applies this within a file, and the house across files. */
+/*
+ * What a row with a minus means for the tickets of its sale. The reader applies this within a file, and the venue across
+ * files.
+ */
 
 type Sold = Entry<'tickets'>
 type Priced = { priceMinor: number }

@@ -24,7 +24,7 @@ export const shopQuestion = z.enum([
 export type ShopQuestion = z.infer<typeof shopQuestion>
 
 const shopTrial = z.looseObject({
-  /** The file is `unreadable` if it is cut off or has none of TickETCD's keys. The house has all of a `known` one. */
+  /** The file is `unreadable` if it is cut off or has none of TickETCD's keys. The venue has all of a `known` one. */
   state: z.enum(['unreadable', 'tried', 'known', 'written']),
   users: z.number(),
   purchases: z.number(),
@@ -53,7 +53,7 @@ export const shopContract = {
     )
     .output(shopTrial)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Removes all of it, or nothing if the house has built on it. */
+  /** Removes all of it, or nothing if the venue has built on it. */
   takeShopBack: writes('manager')
     .input(z.strictObject({ importId: id }))
     .output(z.looseObject({ isBuiltOn: z.boolean() }))

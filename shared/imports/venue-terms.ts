@@ -50,7 +50,7 @@ const performance = z.looseObject({
 })
 export type VenuePerformance = z.infer<typeof performance>
 
-/** What a file leaves to the house, and the names by which it can mean the house's performances and seats. */
+/** What a file leaves to the venue, and the names by which it can mean the venue's performances and seats. */
 export const venueTerms = z.looseObject({
   timeZone: z.string(),
   currency: z.string(),

@@ -2,7 +2,7 @@ import { amountText, formatMoney } from '../base/money'
 
 interface Conventions {
   locale: string
-  /** Where money is written otherwise: `en-GB` would call an American house's own dollars `US$`. */
+  /** Where money is written otherwise: `en-GB` would call an American venue's own dollars `US$`. */
   moneyLocale?: string
   units: [minutes: string, hours: string, days: string]
 }

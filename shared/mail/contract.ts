@@ -41,7 +41,7 @@ const mailSettings = z.looseObject({
 const nothing = z.looseObject({})
 const changesMessage = writes('cashier').input(mailName).output(nothing).errors(refusing('EDITED_MEANWHILE'))
 
-/** E-mail through the house's own server. */
+/** Email through the venue's own server. */
 export const mailContract = {
   /**
    * Queues an order's tickets, receipt and invoice. Without `address`, they go where they went last, or else to the

@@ -92,7 +92,7 @@ export const mailHost = z.object({
 })
 export type MailHost = z.infer<typeof mailHost>
 
-/** The house's mail server, without its password. */
+/** The venue's mail server, without its password. */
 export const mailServer = mailHost.extend({
   user: z.string().trim().min(1).max(254).optional(),
   sender: mailAddress,
@@ -105,7 +105,7 @@ export const mailServer = mailHost.extend({
 })
 export type MailServer = z.infer<typeof mailServer>
 
-/** Where guests reach the audience's window from the internet. The result has no closing slash. */
+/** Where guests reach the kiosk from the internet. The result has no closing slash. */
 export const publicAddress = z
   .url({ normalize: true })
   .max(200)

@@ -16,7 +16,7 @@ export interface Proposal {
 
 export interface Search {
   party: Party
-  /** The stretches of the house, the nearest to the party first. */
+  /** The stretches of the venue, the nearest to the party first. */
   stretches: readonly Stretch[]
   isFree(seat: EventSeat): boolean
   equalOnly: boolean

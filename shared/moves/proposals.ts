@@ -15,7 +15,7 @@ export interface Room {
 /** The seats that a manager has chosen, by `partyId`. */
 export type Choices = ReadonlyMap<string, readonly Slot[]>
 
-/** A party's proposals, the best first. Without `chosen`, the house has no seats left for the party. */
+/** A party's proposals, the best first. Without `chosen`, the venue has no seats left for the party. */
 export interface Proposals {
   party: Party
   proposals: Proposal[]

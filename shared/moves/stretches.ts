@@ -21,7 +21,7 @@ export function middleOf(seats: readonly EventSeat[]): Point {
 export const leastDistance = ({ middle, radius }: Stretch, point: Point): number =>
   distance(middle, point) - radius
 
-/** The stretches of a house. Where a wheelchair place can replace seats, there is one for either arrangement. */
+/** The stretches of a venue. Where a wheelchair place can replace seats, there is one for either arrangement. */
 export function stretchesIn(seating: Seating): Stretch[] {
   return seating.areas.flatMap(({ areaId, section }) => {
     const spares = section.rows.flatMap(row => row.seats.filter(seat => seat.insteadOf))

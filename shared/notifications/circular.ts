@@ -24,7 +24,7 @@ export type Circular = z.infer<typeof circular>
 export const readership = z.looseObject({
   event,
   hasServer: z.boolean(),
-  /** How many e-mails would go out. */
+  /** How many emails would go out. */
   addresses: z.number(),
   /** The orders without an address, those with a telephone number first. */
   unreached: z.array(

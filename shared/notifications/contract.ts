@@ -52,7 +52,7 @@ export const notificationsContract = {
   markRead: writes('cashier')
     .input(z.strictObject({ notificationIds: z.array(z.string().max(400)).max(100) }))
     .output(nothing),
-  /** Where the caller's own notifications go by e-mail. */
+  /** Where the caller's own notifications go by email. */
   address: reads('manager').output(z.looseObject({ email: z.string().optional() })),
   setAddress: writes('manager')
     .input(z.strictObject({ email: mailAddress.optional() }))
@@ -64,7 +64,7 @@ export const notificationsContract = {
     .output(
       z.looseObject({
         subscriptions: z.array(subscription),
-        /** For an organiser: whether their sales go to them by e-mail. */
+        /** For a promoter: whether their sales go to them by email. */
         getsSales: z.boolean().optional(),
       }),
     ),
@@ -74,7 +74,7 @@ export const notificationsContract = {
     .output(subscription)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   unsubscribe: writes('cashier').input(ofCustomer).output(nothing),
-  /** Ends all of a customer's subscriptions, as the link in an e-mail does. */
+  /** Ends all of a customer's subscriptions, as the link in an email does. */
   unsubscribeAll: writes('cashier')
     .input(z.strictObject({ username: nameId }))
     .output(nothing),
@@ -87,7 +87,7 @@ export const notificationsContract = {
     .input(z.strictObject({ eventId: id }))
     .output(readership)
     .errors(refusing('NOT_FOUND')),
-  /** Writes to everybody who has tickets for a performance, or had when it was cancelled. Each address gets one e-mail. */
+  /** Writes to everybody who has tickets for a performance, or had when it was cancelled. Each address gets one email. */
   writeToGuests: writes('manager')
     .input(circularWords.extend({ operationId: id, eventId: id }))
     .output(nothing)

@@ -22,7 +22,7 @@ export const news = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('reseated'), ...forGuests }),
   z.looseObject({ is: z.literal('cancelled'), ...forGuests }),
   z.looseObject({ is: z.literal('circular'), ...forGuests, circularId: id }),
-  /** With `isDue`, the money has not left the house yet. */
+  /** With `isDue`, the money has not left the venue yet. */
   z.looseObject({
     is: z.literal('refunded'),
     orderId: id,
@@ -31,7 +31,7 @@ export const news = z.discriminatedUnion('is', [
     amountMinor,
     currency,
     isDue: z.boolean(),
-    /** The guest has left all of it to the house. */
+    /** The guest has left all of it to the venue. */
     isDonated: z.boolean().optional(),
   }),
   z.looseObject({
@@ -56,6 +56,6 @@ const guestKinds = ['soon', 'rescheduled', 'reseated', 'cancelled', 'circular'] 
 export type GuestNews = NewsOf<(typeof guestKinds)[number]>
 export const isForGuests = (told: News): told is GuestNews => guestKinds.some(is => is === told.is)
 
-/** The kinds of e-mail that are not about an order. Their reader can stop each kind. */
+/** The kinds of email that are not about an order. Their reader can stop each kind. */
 export const mailing = z.enum(['subscriptions', 'staff', 'sales'])
 export type Mailing = z.infer<typeof mailing>

@@ -18,11 +18,11 @@ export const runsOutAt = (
 ): string | undefined =>
   order.status === 'reserved' && depositedMinor(order) > 0 ? undefined : order.reservedUntil
 
-/** A change in what the house holds of one customer's deposits. */
+/** A change in what the venue holds of one customer's deposits. */
 export interface DepositFlow {
   /** `used`: the order was sold. `returned`: the deposit stops being one. `paid-back`: what was due is paid out. */
   kind: 'taken' | 'used' | 'returned' | 'paid-back'
-  /** The change in the deposits that the house holds. */
+  /** The change in the deposits that the venue holds. */
   heldMinor: number
   /** As for tickets. Negative: returned, but not yet paid back. Positive: the payment of that debt. */
   dueMinor: number

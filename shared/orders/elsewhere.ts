@@ -1,12 +1,12 @@
 import type { OldTicket } from './old-ticket'
 import type { Order, Payment, PaymentMethod, Refund, TicketLine } from './order'
 
-/* Orders that an import has brought from the house's earlier system, or from an agency. */
+/* Orders that an import has brought from the venue's earlier system, or from an agency. */
 
 /** Stands for the till in such an order. Its numbers are in no ledger, and may have gaps. */
 export const tillElsewhere = 'X00'
 
-/** The `oldPrice` of a ticket whose price has the name that the house gives it. */
+/** The `oldPrice` of a ticket whose price has the name that the venue gives it. */
 export const asListed = 'listed'
 
 /** Money that came through no drawer, card terminal or account of a till. */

@@ -10,7 +10,7 @@ export function feeOn({ priceMinor, charges }: Line, fees: Fees): number {
   return fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
 }
 
-/** An order's fees for its current lines. The house's fee stays even at zero, for the tickets of a later exchange. */
+/** An order's fees for its current lines. The venue's fee stays even at zero, for the tickets of a later exchange. */
 export function feesOf({ lines, fees }: { lines: readonly Line[]; fees: Fees }): Fees {
   const paying = lines.filter(({ priceMinor }) => priceMinor > 0)
   const count = paying.filter(({ charges }) => !charges).length

@@ -58,7 +58,7 @@ export const orderRow = z.looseObject({
   /** How many articles and gift cards it was made with, and how many of them it still has. */
   goods: z.number().optional(),
   donatedMinor: z.number().optional(),
-  /** The part of `returnedMinor` that the guest has left to the house. */
+  /** The part of `returnedMinor` that the guest has left to the venue. */
   leftAsDonationMinor: z.number().optional(),
   seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
   keptGoods: z.number().optional(),
@@ -88,8 +88,8 @@ export type SeatNotSold = z.infer<typeof seatNotSold>
 
 /**
  * An order search: by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for any terminal), a buyer's
- * name, e-mail or username, a seat (`Row F 9`, optionally followed by words of the event), a ticket's code or an
- * order's id; or the latest orders. `after` is the previous page's `next`.
+ * name, email or username, a seat (`Row F 9`, optionally followed by words of the event), a ticket's code or an order's
+ * id; or the latest orders. `after` is the previous page's `next`.
  */
 export const findOrders = z.strictObject({
   of: z.discriminatedUnion('by', [
@@ -150,7 +150,7 @@ export const orderView = z.looseObject({
   postponed: z.array(performance.extend({ lines: z.array(z.number()) })).optional(),
   /** The performances of its tickets that are over. */
   over: z.array(performance).optional(),
-  /** How long after the sale this house lets it be voided, and a payment be corrected. */
+  /** How long after the sale this venue lets it be voided, and a payment be corrected. */
   limits: z.looseObject({ voidWithinMs: z.number(), correctWithinMs: z.number() }),
 })
 export type OrderView = z.infer<typeof orderView>

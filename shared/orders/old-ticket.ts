@@ -60,7 +60,7 @@ export type FileChange = z.infer<typeof fileChange>
 
 /** Where an imported order was sold. Steps at the counter change the order's lines, and never these tickets. */
 export const elsewhere = z.looseObject({
-  /** Absent for the house's earlier system. */
+  /** Absent for the venue's earlier system. */
   agency: z.string().optional(),
   number: z.string().optional(),
   /** Its first file had no day of sale. */

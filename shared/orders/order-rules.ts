@@ -249,7 +249,7 @@ export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {
   return capturedMinor(order) - returnedMinor(order)
 }
 
-/** The fees on these lines, in minor units. The house keeps them in a refund, but returns them if it cancels. */
+/** The fees on these lines, in minor units. The venue keeps them in a refund, but returns them if it cancels. */
 export function feesBorneMinor({ fees }: Pick<Order, 'fees'>, lines: readonly TicketLine[]): number {
   return lines.reduce((sum, line) => sum + feeOn(line, fees), 0)
 }

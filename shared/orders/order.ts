@@ -76,7 +76,7 @@ export const ticketLine = place.extend({
       unusedMinor: amountMinor.optional(),
       /** One card stands for all its tickets. This is the card's valid printing. */
       card: z.number().int().min(1).max(255).optional(),
-      /** The house has reserved it unasked, for last season's subscriber. */
+      /** The venue has reserved it unasked, for last season's subscriber. */
       isRenewal: z.boolean().optional(),
       /** The `holderId` of the season ticket that it renews. */
       renews: id.optional(),
@@ -84,7 +84,7 @@ export const ticketLine = place.extend({
       insteadOf: z.looseObject({ areaName: z.string(), placeLabel: z.string() }).optional(),
     })
     .optional(),
-  /** Its production has a tax or a fee of its own. The ticket then bears these, and neither of the house's. */
+  /** Its production has a tax or a fee of its own. The ticket then bears these, and neither of the venue's. */
   charges: z
     .looseObject({
       tax: includedTax.optional(),
@@ -118,8 +118,9 @@ export const goodsLine = z.looseObject({
 export type GoodsLine = z.infer<typeof goodsLine>
 
 /**
- * The ways to pay. `donation` is only for a refund that the guest leaves to the house. Only an import books `before`, which
- * the house's earlier system took, and `agency`, which another seller took and may refund. `other` is one from a later release.
+ * The ways to pay. `donation` is only for a refund that the guest leaves to the venue. Only an import books `before`,
+ * which the venue's earlier system took, and `agency`, which another seller took and may refund. `other` is one from a
+ * later release.
  */
 export const paymentMethod = z.enum([
   'cash',
@@ -311,12 +312,12 @@ export const order = z.looseObject({
   sellerName: z.string(),
   /** The API's call that made it. */
   callId: id.optional(),
-  /** That call named the buyer only by an address, so the program is not told who the house took them for. */
+  /** That call named the buyer only by an address, so the program is not told who the venue took them for. */
   isForGuest: z.boolean().optional(),
   /** The shift in which the order was made. Each step names its own. */
   shift: shiftMark.optional(),
   buyer: nameId.optional(),
-  /** The language of its tickets, where the guest wanted another one than the house's. */
+  /** The language of its tickets, where the guest wanted another one than the venue's. */
   language: z.string().max(20).optional(),
   startedAt: instant,
   settledAt: instant.optional(),
@@ -351,7 +352,7 @@ export const order = z.looseObject({
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),
-  /** They are part of `totalMinor`. `taxes` has only the house's tax on tickets and fees: `taxesIn` gives all. */
+  /** They are part of `totalMinor`. `taxes` has only the venue's tax on tickets and fees: `taxesIn` gives all. */
   goods: z.array(goodsLine).optional(),
   discounts: z.array(adjustment).default([]),
   fees: z.array(adjustment).default([]),

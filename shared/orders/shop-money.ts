@@ -3,7 +3,7 @@ import { dueCalledOff } from '../cancelling/called-off'
 import type { Order, Payment, Refund } from './order'
 import { dueFor } from './way-back'
 
-/** The name of the key whose program took this money. A gift card's money is always the house's. */
+/** The name of the key whose program took this money. A gift card's money is always the venue's. */
 export function shopThatTook({ orderId, seller, steps = [] }: Order, payment: Payment): string | undefined {
   if (payment.method !== 'card' && payment.method !== 'transfer') return undefined
   const takenIn = payment.paymentId.replace(/\.\d+$/, '')

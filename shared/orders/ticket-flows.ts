@@ -130,8 +130,8 @@ function exchanged(
 }
 
 /**
- * The flows of one step's refunds, which may use several methods. Money due back stops being the house's at this
- * step, and leaves the drawer at the later step that pays it.
+ * The flows of one step's refunds, which may use several methods. Money due back stops being the venue's at this step,
+ * and leaves the drawer at the later step that pays it.
  */
 function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): TicketFlow[] {
   const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { none } from '../base/refusal-data'
 
-/** Printing and e-mail. */
+/** Printing and email. */
 export const paperRefusals = {
   NO_PRINTER: { status: 409, data: none },
   /** The blank ticket was typed in before, and became the order `number`. */

@@ -50,7 +50,7 @@ const quotaPart = z.looseObject({
 })
 export type QuotaPart = z.infer<typeof quotaPart>
 
-/** An order on an invoice to the organiser. */
+/** An order on an invoice to the promoter. */
 const quotaOrder = z.looseObject({
   number: z.string(),
   status: orderState,
@@ -76,7 +76,7 @@ export type EventInDetail = z.infer<typeof eventInDetail>
 /** How many places of a quota one order takes. */
 export const quotaPlacesAtOnce = 40
 
-/** A ticket type of an organiser's coming event: how many of its places are in the quota, and how many are free. */
+/** A ticket type of a promoter's coming event: how many of its places are in the quota, and how many are free. */
 const quotaRow = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -88,13 +88,13 @@ const quotaRow = z.looseObject({
 })
 export type QuotaRow = z.infer<typeof quotaRow>
 
-/** How managers make people organisers, and give them quotas. */
+/** How managers make people promoters, and give them quotas. */
 export const promotersContract = {
-  /** `presenters`: every name under *Organiser*. */
+  /** `presenters`: every name under *Promoter*. */
   list: reads('manager').output(
     z.looseObject({ organisers: z.array(promoter), presenters: z.array(z.string()) }),
   ),
-  /** Makes a customer the organiser of a presenter's events, instead of any other's. A `password` replaces theirs. */
+  /** Makes a customer the promoter of a presenter's events, instead of any other's. A `password` replaces theirs. */
   appoint: writes('manager')
     .input(
       z.strictObject({
@@ -130,7 +130,7 @@ export const promotersContract = {
 }
 
 /**
- * What an organiser may ask. Each call reads their right from the cluster, and is `FORBIDDEN` without it. Another
+ * What a promoter may ask. Each call reads their right from the cluster, and is `FORBIDDEN` without it. Another
  * presenter's event is `NOT_FOUND`, like one that does not exist.
  */
 export const ownEventsContract = {
@@ -140,7 +140,7 @@ export const ownEventsContract = {
     .input(z.strictObject({ eventId: id }))
     .output(eventInDetail)
     .errors(refusing('NOT_FOUND', 'REPORTS_NOT_READY')),
-  /** Puts places of the quota on an invoice to the organiser. Resending the same `orderId` retries the same sale. */
+  /** Puts places of the quota on an invoice to the promoter. Resending the same `orderId` retries the same sale. */
   sell: writes('signed-in')
     .input(
       z.strictObject({
@@ -149,7 +149,7 @@ export const ownEventsContract = {
         areaId: id,
         ticketType: id,
         priceType: id,
-        /** The price that the organiser saw. */
+        /** The price that the promoter saw. */
         priceMinor: amountMinor,
         slots: z.array(z.number().int().min(0)).min(1).max(quotaPlacesAtOnce),
         to: invoiceTo,

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** The accounts that booking lines use, each with the number that it has until the house names its own. */
+/** The accounts that booking lines use, each with the number that it has until the venue names its own. */
 export const usualAccounts = {
   cash: '1000',
   safe: '1010',
@@ -29,7 +29,7 @@ export type Account = keyof typeof usualAccounts
 export type Accounts = Record<Account, string>
 export const accountNames = Object.keys(usualAccounts) as Account[]
 
-/** What the house owes to its customers. */
+/** What the venue owes to its customers. */
 export const owedAccounts = ['ticketsOwed', 'giftsOwed', 'deposits', 'dueBack'] as const satisfies Account[]
 
 export const accountLength = 40
@@ -44,6 +44,6 @@ export const chartOfAccounts = z.strictObject({
 })
 export type ChartOfAccounts = z.infer<typeof chartOfAccounts>
 
-/** The house's accounts: those that it has named, and the usual ones for the others. */
+/** The venue's accounts: those that it has named, and the usual ones for the others. */
 export const accountsOf = (named: Partial<Accounts> = {}): Accounts =>
   Object.fromEntries(accountNames.map(name => [name, named[name] ?? usualAccounts[name]])) as Accounts

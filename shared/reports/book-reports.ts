@@ -4,7 +4,7 @@ const basisPoints = { heading: 'taxRate', kind: 'count' } as const
 
 /** The accountant's reports. */
 export const bookReports = {
-  /** bookings.ts gives these rows the house's accounts and their words. */
+  /** bookings.ts gives these rows the venue's accounts and their words. */
   bookings: {
     day: { heading: 'day', kind: 'day' },
     account: text('account'),
@@ -13,7 +13,7 @@ export const bookReports = {
     what: text('what'),
     detail: text('name'),
   },
-  /** journal.ts gives these rows the house's accounts and their words. `amount` includes `tax`. */
+  /** journal.ts gives these rows the venue's accounts and their words. `amount` includes `tax`. */
   journal: {
     day: { heading: 'day', kind: 'day' },
     account: text('account'),

@@ -13,7 +13,7 @@ const fileIn = (language: 'en' | 'de') => {
   return bookingsCsv(lines, 'CHF', books).split('\r\n')
 }
 
-it('writes the house’s accounts into the accountant’s file, and keeps what people typed as text', () => {
+it('writes the venue’s accounts into the accountant’s file, and keeps what people typed as text', () => {
   expect(fileIn('en')).toEqual([
     '\uFEFFDate,Account,Tax rate (%),Amount (CHF),Text',
     '2026-11-20,6200,,1208.50,"Petty cash: #4 Tape; ""black"", wide"',

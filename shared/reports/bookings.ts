@@ -7,7 +7,7 @@ import type { ReportValue } from './value'
 /** One line for the accountant. The lines of each day add up to zero. */
 interface Booking {
   day: string
-  /** The house's own number or name. */
+  /** The venue's own number or name. */
   account: string
   /** The rate of the tax that the amount includes, in hundredths of a percent; null where tax does not apply. */
   basisPoints: number | null
@@ -26,7 +26,7 @@ export function lineTexts(books: ExportWords) {
     [texts[String(what)], dated(String(detail ?? ''))].filter(Boolean).join(': ')
 }
 
-/** The rows of the report `bookings`, with the house's accounts and in the words of one language. */
+/** The rows of the report `bookings`, with the venue's accounts and in the words of one language. */
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
   accounts: Accounts,
@@ -46,7 +46,7 @@ export function bookingsOf(
 export const rateText = (basisPoints: number | null, { decimalMark }: ExportWords['format']): string =>
   basisPoints === null ? '' : String(basisPoints / 100).replace('.', decimalMark)
 
-/** The file for the accountant, in the language of the house's books. */
+/** The file for the accountant, in the language of the venue's books. */
 export function bookingsCsv(bookings: readonly Booking[], currency: string, books: ExportWords): string {
   const { format, exportText } = books
   const { date, account, rate, amount, text } = exportText.bookings.columns

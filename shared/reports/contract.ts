@@ -18,7 +18,7 @@ const day = z.iso.date()
 
 /** The filter that all reports on a page share. */
 export const reportFilter = z.strictObject({
-  /** Business days of the house, inclusive. */
+  /** Business days of the venue, inclusive. */
   from: day,
   until: day,
   /** Defaults to the production's currency, or else to the one with the highest takings. */
@@ -49,7 +49,7 @@ export const reportFilter = z.strictObject({
   playsOn: z.coerce.number().int().min(1).max(7).optional(),
   /** Event, area and slot with colons between them: that seat, on every date with the plan of that event. */
   seat: z.string().max(400).optional(),
-  /** 1 is Monday; on the house's clock. */
+  /** 1 is Monday; on the venue's clock. */
   weekday: z.coerce.number().int().min(1).max(7).optional(),
   hour: z.coerce.number().int().min(0).max(23).optional(),
 })
@@ -104,7 +104,7 @@ export const reportsContract = {
   state: reads('manager').output(eventIterator(warehouseState)),
   /** Rebuilds the copy from the cluster. The sales themselves are untouched. */
   rebuild: reads('manager').input(z.strictObject({})).output(z.looseObject({})),
-  /** The accounts of the booking lines, as the house names them. */
+  /** The accounts of the booking lines, as the venue names them. */
   accounts: reads('manager').input(z.strictObject({})).output(chartOfAccounts),
   setAccounts: writes('manager')
     .input(z.strictObject({ seen: chartOfAccounts, wanted: chartOfAccounts }))
@@ -115,7 +115,7 @@ export const reportsContract = {
     .input(z.strictObject({ month }))
     .output(z.looseObject({}))
     .errors(refusing('MONTH_NOT_OVER', 'REPORTS_NOT_READY', 'HOUSE_NOT_RAISED', 'EDITED_MEANWHILE')),
-  /** The closed settlements with organisers, each followed by its supplements, and the letterhead of the next. */
+  /** The closed settlements with promoters, each followed by its supplements, and the letterhead of the next. */
   settlements: reads('manager')
     .input(z.strictObject({}))
     .output(

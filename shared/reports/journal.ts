@@ -19,7 +19,7 @@ export interface JournalLine {
   amountMinor: number
 }
 
-/** How one house writes the books of one currency. */
+/** How one venue writes the books of one currency. */
 export interface Keeping {
   chart: ChartOfAccounts
   currency: string
@@ -31,7 +31,7 @@ export const accountIn = (account: Account, { chart, books }: Keeping) => ({
   accountName: chart.titles[account] || books.exportText.bookings.accounts[account],
 })
 
-/** The rows of the report `journal`, with the house's accounts and in the words of one language. */
+/** The rows of the report `journal`, with the venue's accounts and in the words of one language. */
 export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Keeping): JournalLine[] {
   const { currency, books } = keeping
   const textOf = lineTexts(books)

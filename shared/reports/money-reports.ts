@@ -37,7 +37,7 @@ export const moneyReports = {
     refunds: sum('givenBackOrUsed', 'money'),
     net: sum('balance', 'money'),
   },
-  /** Each order's donations on each day, with the refunds that were left to the house, and less what went back. */
+  /** Each order's donations on each day, with the refunds that were left to the venue, and less what went back. */
   donors: {
     day: { heading: 'day', kind: 'day' },
     ...buyer,

@@ -67,7 +67,7 @@ describe('a report as a sheet', () => {
     expect(yen.cells.get('E5')).toMatchObject({ value: 9_050, format: '[$¥]#,##0;-[$¥]#,##0' })
   })
 
-  it('has days and times as dates, on the clock of the house', async () => {
+  it('has days and times as dates, on the clock of the venue', async () => {
     const { cells } = await opened({ ...told, rows: [row] })
     // Days since 1899-12-30: 2026-07-20 19:30.
     expect(cells.get('B5')).toMatchObject({ value: 46_223 + 19.5 / 24, format: 'yyyy-mm-dd hh:mm' })

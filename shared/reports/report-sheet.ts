@@ -20,7 +20,7 @@ export interface ToldReport {
   rows: readonly (readonly ReportValue[])[]
   isCancelled?(row: readonly ReportValue[]): boolean
   currency: string
-  /** The language of the house's books. */
+  /** The language of the venue's books. */
   books: ExportWords
   /** The time zone of its times. */
   timeZone: string
@@ -117,7 +117,7 @@ function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): C
     case 'day':
       return { value: new Date(String(value)), format: text.dayPattern }
     case 'instant':
-      // Spreadsheets have no time zones, so the cell gets the house's local time.
+      // Spreadsheets have no time zones, so the cell gets the venue's local time.
       return {
         value: new Date(`${localAt(Date.parse(String(value)), told.timeZone)}Z`),
         format: `${text.dayPattern} hh:mm`,
@@ -146,7 +146,7 @@ function widthOf({ at, kind }: TableColumn, title: string, rows: ToldReport['row
   return Math.max(title.length + 2, Math.min(longest + 1, longestName))
 }
 
-/** `2026-12-26` or `2026-12-26T19:00`, as the house's books write it. */
+/** `2026-12-26` or `2026-12-26T19:00`, as the venue's books write it. */
 export function exportedDay(local: string, { exportText }: ExportWords): string {
   const [yyyy = '', mm = '', dd = '', time = ''] = local.split(/[-T]/)
   return `${exportText.tables.dayPattern.replace('yyyy', yyyy).replace('mm', mm).replace('dd', dd)} ${time}`.trim()

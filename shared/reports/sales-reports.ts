@@ -50,7 +50,7 @@ export const salesReports = {
     ...taken,
     sold: { ...sum('sold', 'count'), means: 'ticketsOfSales' },
   },
-  /** The figures that organisers get. */
+  /** The figures that promoters get. */
   'with-comps': {
     eventId: id('eventId'),
     tickets: taken.tickets,

@@ -15,7 +15,7 @@ export const statement = {
   net: { heading: 'net', ...money },
 } as const
 
-/** The parts of an organiser's statement. */
+/** The parts of a promoter's statement. */
 export const statementReports = {
   'statement-dates': { ...statement, capacity: { heading: 'places', ...count } },
   /** A price that was changed has a row for each amount. `sold` leaves out the comps, and `takings` the fees. */

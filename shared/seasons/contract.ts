@@ -70,7 +70,7 @@ const subscriber = z.looseObject({
   /** Of a lost subscriber: they had no reservation, let its deadline pass, or had one and gave it up. */
   offer: z.enum(['not-made', 'missed', 'made']).optional(),
   hasDeposit: z.boolean().optional(),
-  /** The e-mail about their reservation was refused. */
+  /** The email about their reservation was refused. */
   hasBounced: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
   /** One for each season ticket. Those of a lost subscriber are last season's. */
@@ -110,7 +110,7 @@ const renewed = z.looseObject({
   owners: z.number(),
   /** Earlier renewals that now have this deadline. */
   extended: z.number(),
-  /** The owners with another seat on some date, and those who get no e-mail. */
+  /** The owners with another seat on some date, and those who get no email. */
   moved: z.array(owner),
   unwritten: z.array(owner),
   notRenewed: z.array(notRenewed),
@@ -125,7 +125,7 @@ export const seasonsContract = {
     .output(
       z.looseObject({
         packages: z.array(seasonPackage),
-        /** The house's price types, in the order of their keys. */
+        /** The venue's price types, in the order of their keys. */
         priceTypes: z.array(z.string()),
       }),
     ),

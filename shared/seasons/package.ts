@@ -39,7 +39,7 @@ export const seasonPackage = z.looseObject({
 })
 export type Package = z.infer<typeof seasonPackage>
 
-/** A package without what the house adds to it. */
+/** A package without what the venue adds to it. */
 export const termsOfPackage = ({
   name,
   currency,

@@ -39,6 +39,6 @@ export const placeActions = {
   'unblocked-by-rule': ofPlaces.extend({ seenAt: number }),
   'hold-rules-set': z.object({ rules: holdRules }),
   'unblocked-into-basket': z.object({ operationId: text, places: z.array(text) }),
-  /** Only the demonstration house has this one. */
+  /** Only the demo venue has this one. */
   block: block.extend({ areaId: text, row: text, seats: z.array(number) }),
 }

@@ -64,14 +64,14 @@ export const basketsContract = {
   aside: reads('cashier').input(z.strictObject({ resume })).output(feedOf(standing, standing)),
 
   /**
-   * Restarts the basket's hold time, as often as the house allows. The basket keeps its id, unless an earlier answer
-   * was lost: then its lease cannot be renewed, and it continues as `newBasketId`.
+   * Restarts the basket's hold time, as often as the venue allows. The basket keeps its id, unless an earlier answer was
+   * lost: then its lease cannot be renewed, and it continues as `newBasketId`.
    */
   extend: writes('cashier')
     .input(moved)
     .output(basket)
     .errors({ ...cannotMove, ...refusing('HELD_LONG_ENOUGH') }),
-  /** Keeps the basket for a customer who will come back; `forMs` is at most the house's limit. */
+  /** Keeps the basket for a customer who will come back; `forMs` is at most the venue's limit. */
   putAside: writes('cashier')
     .input(
       moved.extend({

@@ -82,7 +82,7 @@ describe('side by side', () => {
   })
 })
 
-it('looks at no more of a house than it must', () => {
+it('looks at no more of a venue than it must', () => {
   const section = hall(250, [50, 50, 50, 50])
   let looks = 0
   const isFree = () => ++looks > 0
@@ -161,7 +161,7 @@ describe('wheelchair places', () => {
   })
 })
 
-describe('whatever the house', () => {
+describe('whatever the venue', () => {
   const kind = fc.constantFrom<SeatKind>('seat', 'seat', 'seat', 'restricted-view', 'wheelchair', 'companion')
   const venue = fc.record({
     rows: fc.array(

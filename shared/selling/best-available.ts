@@ -23,15 +23,14 @@ const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
  * The best groups of `count` free seats, best first: the seats that the next customers would get if each asked for
  * `count` in turn. So no two groups share a seat, and they can be taken in any order.
  *
- * A group's cost, in seat widths, is the mean distance of its seats from the best point of the house (eight widths from
+ * A group's cost, in seat widths, is the mean distance of its seats from the best point of the venue (eight widths from
  * the stage, in line with its middle; sideways distance counts half), plus eight for each lone free seat that it leaves
  * beside it. So a single customer gets a lone seat if that is no worse. A gap in a row is an aisle, and seats across it
- * are not side by side. A better grade comes first, and restricted-view seats come last.
- * Wheelchair places and the companion seats beside them are
- * given only on request.
+ * are not side by side. A better grade comes first, and restricted-view seats come last. Wheelchair places and the
+ * companion seats beside them are given only on request.
  *
- * A group is split only when there are not enough seats side by side: over consecutive rows if one part of the house
- * has room for all, otherwise over the fewest parts, near each other, with nobody alone if possible.
+ * A group is split only when there are not enough seats side by side: over consecutive rows if one part of the venue has
+ * room for all, otherwise over the fewest parts, near each other, with nobody alone if possible.
  *
  * The search visits the best blocks first, and stops when no remaining block can be better.
  * @returns fewer than `most` groups, or none, when the seats run out
@@ -60,7 +59,7 @@ export function aboutAsGood(ranked: readonly BestGroup[]): BestGroup[] {
   return ranked.filter(group => isAsParted(group, best) && group.score >= asGoodFrom * best.score)
 }
 
-/** Whether two groups have the same number of pieces, in the same number of parts of the house. */
+/** Whether two groups have the same number of pieces, in the same number of parts of the venue. */
 export const isAsParted = (a: BestGroup, b: BestGroup) => a.pieces === b.pieces && a.patches === b.patches
 
 /** Counts each area's free ordinary seats and wheelchair places in these zones, side by side or not. */

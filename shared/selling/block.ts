@@ -6,7 +6,7 @@ import { place } from '../orders/order'
 export const holdKind = z.enum(holdKinds)
 export type HoldKind = z.infer<typeof holdKind>
 
-/** Why the house keeps a place from sale. */
+/** Why the venue keeps a place from sale. */
 export const blockKind = z.enum([...holdKinds, 'group', 'kill', 'companion'])
 export type BlockKind = z.infer<typeof blockKind>
 

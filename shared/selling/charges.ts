@@ -19,11 +19,11 @@ export const fee = z.looseObject({
   currency,
 })
 
-/** What a production charges instead of the house. A part that is absent follows the house; a fee of zero is none. */
+/** What a production charges instead of the venue. A part that is absent follows the venue; a fee of zero is none. */
 const ownCharges = z.looseObject({ tax: tax.optional(), fee: fee.optional() })
 export const chargesByProduction = z.record(z.string(), ownCharges)
 
-/** A house's tax, fee and cash rounding. */
+/** A venue's tax, fee and cash rounding. */
 export const charges = z.looseObject({
   tax: tax.optional(),
   fee: fee.optional(),
@@ -36,7 +36,7 @@ type Performance = Pick<Event, 'eventId' | 'productionId' | 'currency'>
 
 const inCurrency = (code: string, one: Charges['fee']) => (one?.currency === code ? one : undefined)
 
-/** Undefined for a production that follows the house. */
+/** Undefined for a production that follows the venue. */
 export const chargesOfProduction = (
   productionId: string,
   { productions = {} }: Pick<Charges, 'productions'>,
@@ -54,7 +54,7 @@ export const feeIn = (event: Performance, venue: Charges): number => feeAt(event
 export const taxIn = (event: Performance, venue: Charges): Charges['tax'] =>
   chargesOfProduction(productionOf(event), venue)?.tax ?? venue.tax
 
-/** What a ticket of this performance carries with it; nothing if its production follows the house. */
+/** What a ticket of this performance carries with it; nothing if its production follows the venue. */
 export function ticketCharges(event: Performance, venue: Charges): Pick<TicketLine, 'charges'> {
   const own = chargesOfProduction(productionOf(event), venue)
   if (!own) return {}

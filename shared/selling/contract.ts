@@ -103,7 +103,7 @@ const fromBasket = z.strictObject({
   basketId: id,
   orderId: id,
   buyer: nameId.optional(),
-  /** The language of the tickets; the house's unless given. */
+  /** The language of the tickets; the venue's unless given. */
   language: language.optional(),
   /** Articles and gift cards. They are never held: the page keeps them until the sale. */
   goods: wantedGoods.optional(),

@@ -3,7 +3,7 @@ import { type Block, blocksOf, isForAnybody } from '../halls/seating-blocks'
 import type { Seat, Section, Stage } from '../halls/venue'
 import { rivalsIn } from './rivals'
 
-/** One seated part of an event's house. */
+/** One seated part of an event's venue. */
 export interface SeatedPart {
   areaId: string
   section: Section
@@ -31,7 +31,7 @@ export interface Span {
 
 /** A span that may be given, and what it costs. */
 export interface Run extends Span {
-  /** Mean distance from the best point of the house, in seat widths, and what leaving a single seat adds to it. */
+  /** Mean distance from the best point of the venue, in seat widths, and what leaving a single seat adds to it. */
   cost: number
   /** How many more lone seats there are once this run is taken; negative if it takes a lone seat. */
   alone: number

@@ -57,7 +57,7 @@ export const sellingRefusals = {
     status: 409,
     data: z.looseObject({ how: basketEnd, byName: z.string(), terminalId: z.string() }),
   },
-  /** The basket has been extended as often as the house allows. */
+  /** The basket has been extended as often as the venue allows. */
   HELD_LONG_ENOUGH: { status: 409, data: z.looseObject({ limit: z.number() }) },
   PAYMENT_WRONG: {
     status: 409,

@@ -19,9 +19,9 @@ export interface BestGroup {
   seats: readonly { areaId: string; row: string; seat: Seat }[]
   /** 1: all side by side. */
   pieces: number
-  /** 1: all in one part of the house, row behind row. */
+  /** 1: all in one part of the venue, row behind row. */
   patches: number
-  /** 100 at the best point of the house, 50 at twenty seat widths from it. */
+  /** 100 at the best point of the venue, 50 at twenty seat widths from it. */
   score: number
   reasons: readonly BestReason[]
 }

@@ -7,7 +7,7 @@ import { spreadOf } from './seat-group'
 interface Room {
   length: number
   middle: Point
-  /** Mean distance of its seats from the best point of the house. */
+  /** Mean distance of its seats from the best point of the venue. */
   cost: number
 }
 
@@ -31,7 +31,7 @@ const centresTried = 8
 const alonePersonCost = 12
 
 /**
- * Seats `count` people who cannot all sit side by side: in consecutive rows if one part of the house has room for all,
+ * Seats `count` people who cannot all sit side by side: in consecutive rows if one part of the venue has room for all,
  * otherwise in the fewest parts, near each other, with nobody alone if possible. Wheelchair users keep as many of their
  * party beside them as fit.
  * @returns undefined when there are not enough seats at all
@@ -49,7 +49,7 @@ export function splitSeats(blocks: readonly FreeBlock[], count: number, near?: P
   let best: Seated | undefined
   const patches: Patch[] = []
   for (const { lowestCost, blocks: own } of byArea(blocks)) {
-    // The group fits into one part of the house, and no remaining area can be better.
+    // The group fits into one part of the venue, and no remaining area can be better.
     if (best && best.cost <= apartCost + lowestCost) return best.runs
     const found = patchesIn(own)
     patches.push(...found)
@@ -252,7 +252,7 @@ function costOf(runs: readonly Run[], near: Point | undefined): number {
   )
 }
 
-/** Larger than the width of any house. */
+/** Larger than the width of any venue. */
 const apartCost = 1_000
 
 /** Seats `count` people on the stretches, the first one full, nobody by themselves where that can be helped. */

@@ -25,7 +25,10 @@ export const collectTender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),
 ])
 
-/** How money is given back; a gift card is credited, a donation stays with the house, and an agency refunds what it took itself. */
+/**
+ * How money is given back; a gift card is credited, a donation stays with the venue, and an agency refunds what it took
+ * itself.
+ */
 export const refundMethod = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('cash') }),
   z.strictObject({ method: z.literal('card'), reference: reference.optional() }),

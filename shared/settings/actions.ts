@@ -13,7 +13,7 @@ export const venueActions = {
   'languages-set': z.object({ books: text, tickets: text }),
   'targets-set': z.object({ months: z.record(text, number.nullable()) }),
   'house-set': z.object({ from: venueSettings.nullable(), to: venueSettings }),
-  /** One of the house's lists: event types, locations, ticket types or price types. */
+  /** One of the venue's lists: event types, locations, ticket types or price types. */
   'list-set': z.object({ list: text, names: z.array(text) }),
   imported: nothing,
   'import-taken-back': nothing,
@@ -40,7 +40,7 @@ export const venueActions = {
   'signing-device-set': z.object({ device: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
   'public-address-set': z.object({ url: text.nullable() }),
-  /** An order's documents were queued as an e-mail. The address stands only in the message. */
+  /** An order's documents were queued as an email. The address stands only in the message. */
   'mail-queued': z.object({ number: text }),
   'circular-written': z.object({ eventId: text }),
   'card-device-set': z.object({ kind: text }),

@@ -22,7 +22,7 @@ export const venueSettings = z.strictObject({
   bankAccount: z.string().trim().max(120),
   /** A sentence at the foot of every paper. */
   paperNote: z.string().trim().max(160),
-  /** The colour of the house on its documents, such as `#1f4fd6`; empty: the application's. */
+  /** The colour of the venue on its documents, such as `#1f4fd6`; empty: the application's. */
   accent: z.union([z.literal(''), z.string().regex(/^#[0-9a-f]{6}$/)]),
   /** The currency of new events; existing events keep theirs. */
   currency,
@@ -32,7 +32,7 @@ export const venueSettings = z.strictObject({
 })
 export type VenueSettings = z.infer<typeof venueSettings>
 
-/** How this house sells. Durations may be accurate only to the second. */
+/** How this venue sells. Durations may be accurate only to the second. */
 export const sellingSettings = z.strictObject({
   holdTtlMs: z.number().int().min(minuteMs).max(dayMs),
   maxExtensions: z.number().int().min(0).max(100),
@@ -61,7 +61,7 @@ export const sellingSettings = z.strictObject({
 })
 export type SellingSettings = z.infer<typeof sellingSettings>
 
-/** A production's own tax and fee. `null`: as the house. A fee of zero is none. */
+/** A production's own tax and fee. `null`: as the venue. A fee of zero is none. */
 export const productionCharges = z.strictObject({
   tax: sellingSettings.shape.tax,
   fee: sellingSettings.shape.fee.unwrap().extend({ perTicketMinor: priceMinor }).nullable(),
@@ -69,20 +69,20 @@ export const productionCharges = z.strictObject({
 export type ProductionCharges = z.infer<typeof productionCharges>
 
 const settings = z.looseObject({
-  /** Absent until somebody gave the house a name. */
+  /** Absent until somebody gave the venue a name. */
   house: z.looseObject(venueSettings.shape).optional(),
   selling: z.looseObject(sellingSettings.shape),
 })
 
 /**
- * The settings that all tills of this house share. A change includes the values that its author saw, so two users can
+ * The settings that all tills of this venue share. A change includes the values that its author saw, so two users can
  * change different settings at once, and get a refusal if they change the same one.
  */
 export const settingsContract = {
   /** The current settings, with defaults for those that were never set. */
   read: reads('manager').output(settings),
 
-  /** `seen` is absent where there is no house yet. */
+  /** `seen` is absent where there is no venue yet. */
   setHouse: writes('admin')
     .input(z.strictObject({ seen: venueSettings.optional(), wanted: venueSettings }))
     .output(z.looseObject(venueSettings.shape))
@@ -97,7 +97,7 @@ export const settingsContract = {
     .input(z.strictObject({ operationId: id, terminalId: id, name: z.string().trim().min(1).max(80) }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
-  /** Raises the house to the level of this release, for good: no older till starts or sells in it afterwards. */
+  /** Raises the venue to the level of this release, for good: no older till starts or sells in it afterwards. */
   raiseFormatVersion: writes('admin')
     .input(z.strictObject({}))
     .output(z.looseObject({}))
@@ -111,7 +111,7 @@ export const settingsContract = {
     .input(z.strictObject({ productionId: id, seen: productionCharges, wanted: productionCharges }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'HOUSE_NOT_RAISED')),
-  /** The languages of the house's books and tickets, and its own names in each. */
+  /** The languages of the venue's books and tickets, and its own names in each. */
   setLanguages: writes('manager')
     .input(z.strictObject({ seen: venueLanguages.strict(), wanted: venueLanguages.strict() }))
     .output(z.looseObject({}))

@@ -55,7 +55,7 @@ export const venue: VenueTerms = {
   sections: { S: rowsOf(['A', 'F', '3']), C: rowsOf(['A']), B: rowsOf(['–']) },
 }
 
-/** Reads these lines as a list of tickets for a small house. */
+/** Reads these lines as a list of tickets for a small venue. */
 export function read(lines: string[], answers: Answers = {}, now = '2027-01-01') {
   const table = openTable(strToU8(`${lines.join('\n')}\n`))
   if (kindOf(table) !== 'tickets') throw new Error(`It is read as ${kindOf(table)}`)

@@ -25,7 +25,7 @@ const knownAccess = z.looseObject({
   endpoints: z.array(z.string()),
   namespace: z.string(),
   username: z.string().optional(),
-  /** The house's own computers are the cluster. They find each other, so the endpoints mean nothing to a person. */
+  /** The venue's own computers are the cluster. They find each other, so the endpoints mean nothing to a person. */
   isShared: z.literal(true).optional(),
 })
 

@@ -63,7 +63,7 @@ export const nodeTest = z.looseObject({
   version: z.string().optional(),
   /** Which cluster it belongs to. */
   clusterId: z.string().optional(),
-  /** Its version has known faults: good for a demonstration only. */
+  /** Its version has known faults: good for a demo only. */
   belowFloor: z.boolean(),
   /** The node has users, and its version lets them read more than they may. */
   usersReadTooMuch: z.boolean().optional(),

@@ -35,7 +35,7 @@ export type SellingTill = z.infer<typeof sellingTill>
 
 const invitationsState = z.looseObject({
   tills: z.array(sellingTill),
-  /** The house's level, the highest that this release knows, and the running tills that know less than that. */
+  /** The venue's level, the highest that this release knows, and the running tills that know less than that. */
   level: z.looseObject({ house: z.number(), release: z.number(), olderTills: z.array(z.string()) }),
   /** Where others could reach this computer; absent where it cannot invite. */
   addresses: z.array(z.string()).optional(),

@@ -14,9 +14,9 @@ const prepared = z.discriminatedUnion('is', [
 ])
 export type Prepared = z.infer<typeof prepared>
 
-/** Practice on a throw-away copy of the house. Nothing here changes the house's cluster. */
+/** Practice on a throw-away copy of the venue. Nothing here changes the venue's cluster. */
 export const trainingContract = {
-  /** Makes this till's copy, unless it has one. The connection stays with the real house. */
+  /** Makes this till's copy, unless it has one. The connection stays with the real venue. */
   prepare: reads('cashier').output(prepared),
   /**
    * From now on, and for as long as it lasts, this connection talks to the copy. A page calls it before anything else.

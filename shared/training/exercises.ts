@@ -96,7 +96,7 @@ export interface Offered {
   hasWheelchairPlace: boolean
 }
 
-/** Ten exercises that can be done in this house. `card` and `undo` stand in for those that cannot. */
+/** Ten exercises that can be done in this venue. `card` and `undo` stand in for those that cannot. */
 export function exercisesFor({ hasTwoPrices, hasWheelchairPlace }: Offered): Exercise[] {
   const leftOut = [hasTwoPrices ? 'card' : 'family', hasWheelchairPlace ? 'undo' : 'wheelchair']
   return exercises.filter(exercise => !leftOut.includes(exercise))

@@ -55,7 +55,7 @@ it.each<[Exercise, ReturnType<typeof judge>, object]>([
   expect(judge(exercise, order(other))).toBe(verdict)
 })
 
-it('offers ten exercises even in a house with one price and no wheelchair place', () => {
+it('offers ten exercises even in a venue with one price and no wheelchair place', () => {
   const offered = exercisesFor({ hasTwoPrices: false, hasWheelchairPlace: false })
   expect(offered).toHaveLength(10)
   expect(offered).not.toContain('family')

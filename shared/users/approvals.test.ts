@@ -39,7 +39,7 @@ describe('a comp', () => {
   const price = (priceType: string, name: string, priceMinor: number) => ({ priceType, name, priceMinor })
   const prices = [price('adult', 'Adult', 38_00), price('carer', 'Carer', 0), price('comp', 'Comp', 0)]
 
-  it('is free where others pay, unless the house has it free for everybody it fits', () => {
+  it('is free where others pay, unless the venue has it free for everybody it fits', () => {
     expect(isComp({ priceType: 'comp', prices }, ['carer'])).toBe(true)
     expect(isComp({ priceType: 'carer', prices }, [' CARER'])).toBe(false)
     expect(isComp({ priceType: 'adult', prices }, [])).toBe(false)

@@ -70,7 +70,7 @@ const approvalOf = {
 export type StepName = keyof typeof approvalOf
 export const stepNames = Object.keys(approvalOf) as [StepName, ...StepName[]]
 
-/** The steps that a house may let a cashier approve herself when she works alone. */
+/** The steps that a venue may let a cashier approve herself when she works alone. */
 export const stepsAlone = [
   'refund',
   'void',

@@ -6,7 +6,7 @@ export type Role = z.infer<typeof role>
 
 /**
  * Who may call a procedure. At a page of the staff: anyone, any signed-in user, or a user with at least this role.
- * `audience`: the pages of the audience's window, which may call nothing else.
+ * `audience`: the pages of the kiosk, which may call nothing else.
  */
 export type RequiredRole = 'audience' | 'anyone' | 'signed-in' | Exclude<Role, 'customer'>
 

@@ -24,7 +24,7 @@ export const sessionUser = z.looseObject({
   name: z.string(),
   role,
   language: z.string().optional(),
-  /** Whose events this customer may see as their organiser. */
+  /** Whose events this customer may see as their promoter. */
   presenter: z.string().optional(),
 })
 export type SessionUser = z.infer<typeof sessionUser>
@@ -73,12 +73,12 @@ export const sessionContract = {
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
 
-  /** The very first admin of an empty cluster. With `needsShifts` the house takes no cash without a shift. */
+  /** The very first admin of an empty cluster. With `needsShifts` the venue takes no cash without a shift. */
   setUp: writes('anyone')
     .input(newUser.extend({ needsShifts: z.boolean().optional() }))
     .output(session)
     .errors(refusing('ALREADY_SET_UP')),
-  /** Fills an empty cluster with the demonstration house and one user per role. */
+  /** Fills an empty cluster with the demo venue and one user per role. */
   setUpDemo: writes('anyone')
     .output(z.looseObject({ users: z.number() }))
     .errors(refusing('ALREADY_SET_UP')),

@@ -8,7 +8,7 @@ import { instant } from '../events/event'
 import { approval } from '../users/approvals-contract'
 import { callOutcome, offerMinutes, wished } from './entry'
 
-/** An offer is `to-call` until the mail server has taken its e-mail, or a cashier has noted a call. */
+/** An offer is `to-call` until the mail server has taken its email, or a cashier has noted a call. */
 const status = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
 export type WaitingStatus = z.infer<typeof status>
 
@@ -123,7 +123,7 @@ export const waitingContract = {
     .errors(cannotChangeOffer),
   endBypass: writes('cashier').input(ofEvent).output(done).errors(cannotEdit),
 
-  /** For the whole house. Open offers keep their ends. */
+  /** For the whole venue. Open offers keep their ends. */
   setOfferTime: writes('manager')
     .input(z.strictObject({ minutes: offerMinutes }))
     .output(done)

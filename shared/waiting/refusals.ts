@@ -3,7 +3,7 @@ import { z } from 'zod'
 const reason = z.enum([
   /** The customer waits for this performance already, or has an open offer. */
   'listed',
-  /** The customer has neither telephone nor e-mail, and is not in the foyer. */
+  /** The customer has neither telephone nor email, and is not in the foyer. */
   'unreachable',
   /** No ticket that is on sale could ever fit the wish. */
   'no-ticket',

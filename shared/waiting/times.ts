@@ -14,7 +14,7 @@ type Timed = Pick<Event, 'start' | 'doors'>
 export const doorsMs = ({ start, doors }: Timed): number =>
   doors ? Date.parse(doors) : Date.parse(start) - 30 * minuteMs
 
-/** Between these times on the house's clock, nobody is expected to answer an offer. */
+/** Between these times on the venue's clock, nobody is expected to answer an offer. */
 const night = { from: '21:00', until: '09:00' }
 
 /** An offer that would end at night starts again in the morning, for the usual time at most. */

@@ -9,7 +9,7 @@ import { startCapabilities } from '../../terminal/start'
 
 const services = join(import.meta.dirname, '../../services')
 
-it('starts a floor, lets it recover and begins its duties before the next, and leaves out what a training lacks', async () => {
+it('starts a floor, lets it recover and begins its background jobs before the next, and leaves out what a training lacks', async () => {
   const steps: string[] = []
   const noting = (name: string) => ({
     start: (_: Terminal) => ({ [name]: steps.push(`${name} starts`) }),

@@ -17,7 +17,7 @@ type Host = Terminal & { signing: Signing }
 type Hosted = Unattended & { signing: Signing; drawers: Drawers }
 type Start = (terminal: Terminal) => Promise<Hosted>
 
-/** The further terminals in the counter's process: the unattended one, and the demonstration's second cashier's. */
+/** The further terminals in the counter's process: the unattended one, and the demo's second cashier's. */
 export const hosting = (start: Start) =>
   capability({
     start(host: Host) {

@@ -55,7 +55,8 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
         const pass = async () =>
           (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}
         return pass().catch(async failure => {
-          // A price or a plan shows only in its transaction that it needs a level. A house that may rise by itself does so now.
+          // A price or a plan shows only in its transaction that it needs a level. A venue that may rise by itself does
+          // so now.
           const mayRise = !training && needsNewerFormat(failure)
           if (mayRise && (await running(options).settings.raiseFor(signedIn(call.context), 'ownHalls')))
             return pass()

@@ -17,7 +17,7 @@ const mira: StaffRecord = { name: 'Mira Okafor', role: 'cashier', state: 'active
 
 let cluster: TestCluster
 let namespace: string
-/** Two tills of one house. */
+/** Two tills of one venue. */
 let north: TestApp
 let south: TestApp
 let admin: TerminalClient

@@ -62,7 +62,7 @@ it('says for every procedure that changes something who may call it', () => {
   expect(forbidden.length).toBeGreaterThan(30)
 })
 
-it('needs no sign-in only for the programme, the till’s state, signing in, the door, and a house that has no users or no cluster', () => {
+it('needs no sign-in only for the programme, the till’s state, signing in, the door, and a venue that has no users or no cluster', () => {
   const guarded = new Set(forbidden.map(({ path }) => path))
   const open = Object.entries(contract).flatMap(([domain, routes]) => {
     const names = Object.keys(routes).filter(name => !guarded.has(`${domain}.${name}`))

@@ -11,7 +11,7 @@ import type { Access } from '../../services/tills/access'
 import type { StatusBoard } from '../../terminal/status'
 import type { OfflineServices, Services, TrainingServices } from '../capabilities'
 
-/** A throw-away terminal on a copy of the house. */
+/** A throw-away terminal on a copy of the venue. */
 export interface Practice {
   readonly status: StatusBoard
   readonly services: TrainingServices
@@ -26,7 +26,7 @@ export interface Training {
   leave(closed: AbortSignal): void
 }
 
-/** What works while the house's other computers do not answer, and nobody can sign in. */
+/** What works while the venue's other computers do not answer, and nobody can sign in. */
 export interface Standstill {
   nodeAgent(): NodeAgent | undefined
   topology(): Topology

@@ -9,7 +9,7 @@ import type { Page } from './page'
 import type { RouterOptions } from './services'
 
 const unlockedForMs = 15 * 60_000
-/** The house is put together from the keeper, the replica and the status, each of which may not exist yet. */
+/** The venue is put together from the node agent, the replica and the status, each of which may not exist yet. */
 const lookEveryMs = 300
 
 const managerAt = ({ session: { unlocked } }: Page) =>

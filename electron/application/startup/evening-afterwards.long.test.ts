@@ -16,7 +16,7 @@ import {
 import { cash, newSale } from '../../tools/testing/terminal'
 import { told } from '../../tools/testing/told'
 
-/* One customer has a part in everything that an evening stores. Then the house changes around it. */
+/* One customer has a part in everything that an evening stores. Then the venue changes around it. */
 
 const eventId = 'hamlet'
 const name = 'Brid Ahern'

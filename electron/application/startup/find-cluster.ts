@@ -17,7 +17,10 @@ export interface FoundCluster extends Home {
 
 export const loadClient = () => import('../../cluster/etcd/connection')
 
-/** Returns the cluster of the house's computers, or that at the given endpoints. Without either, starts this computer's own cluster. */
+/**
+ * Returns the cluster of the venue's computers, or that at the given endpoints. Without either, starts this computer's
+ * own cluster.
+ */
 export async function findCluster(
   options: AppOptions & { onNode?(): void },
   status: StatusBoard,

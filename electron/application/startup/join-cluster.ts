@@ -32,7 +32,7 @@ export interface TerminalOptions extends AppOptions {
   access: Access
   /** Aborts when the terminal is closed. */
   signal: AbortSignal
-  /** Absent in a training, whose house nobody replaces. */
+  /** Absent in a training, whose venue nobody replaces. */
   startAgain?(): void
 }
 
@@ -102,7 +102,7 @@ export async function joinCluster(
   await unlessAborted(replica.ready, signal)
   running.atEnd(
     onAnotherVenue(replica, () => {
-      // At once, and before any other listener: nothing of this house may be written into that one.
+      // At once, and before any other listener: nothing of this venue may be written into that one.
       connection.close()
       options.startAgain?.()
     }),

@@ -10,7 +10,7 @@ import type { AppOptions } from './options'
 export interface KeptOfflineServices {
   /**
    * Opens them at the first call, in the folder of the till's last start.
-   * @param ownDir the till's folder, once the cluster has said which house it has
+   * @param ownDir the till's folder, once the cluster has said which venue it has
    * @throws Refusal `STARTING` after the end
    */
   open(ownDir?: string): Promise<OfflineServices>

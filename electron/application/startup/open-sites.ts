@@ -4,8 +4,8 @@ import type { Services } from '../capabilities'
 import type { AppOptions } from './options'
 
 /**
- * Everything that the house's server serves, in the order in which the sites are asked for a path. Whatever is not
- * listed here cannot be reached through it.
+ * Everything that the venue's server serves, in the order in which the sites are asked for a path. Whatever is not listed
+ * here cannot be reached through it.
  */
 export async function openSites(
   settings: ServerSettings,

@@ -19,7 +19,7 @@ interface Parts {
   running: Running
 }
 
-/** What works at a till while its house does not answer. Most of it is loaded only when somebody needs it. */
+/** What works at a till while its venue does not answer. Most of it is loaded only when somebody needs it. */
 export function openStandstill(
   options: AppOptions,
   { home, services, status, clock, running }: Parts,

@@ -14,17 +14,17 @@ export interface AppOptions extends Partial<ClusterAccess> {
   secrets?: SecretKeeper | undefined
   /** The printers that the system lists, where the host can print on them. */
   printers?: SystemPrinters | undefined
-  /** Fill an empty cluster with the demonstration house. */
+  /** Fill an empty cluster with the demo venue. */
   demo?: boolean | undefined
   /** How many etcd processes the embedded cluster has. */
   nodes?: 1 | 3 | 5 | undefined
   /** A person is at the page, and can decide what to do if this computer's nodes do not start. */
   isAttended?: boolean | undefined
-  /** People close a window without meaning to stop the house, so the keeper outlasts such an application. */
+  /** People close a window without meaning to stop the venue, so the node agent outlasts such an application. */
   hasWindow?: boolean | undefined
-  /** The host's own pages are the audience's window. */
+  /** The host's own pages are the kiosk. */
   isWindow?: boolean | undefined
-  /** The built pages, for the window in the house's network. */
+  /** The built pages, for the window in the venue's network. */
   files?: PageFiles | undefined
   /** Called with the cluster's access details whenever they change. */
   onCluster?: ((access: ClusterAccess) => void) | undefined

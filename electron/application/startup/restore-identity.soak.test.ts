@@ -84,7 +84,7 @@ async function restore(till: LaunchedApp, chosen: { folder: string; name: string
   await signIn(till)
 }
 
-/** A computer that starts with its own empty house, as T01, and then takes an invitation. */
+/** A computer that starts with its own empty venue, as T01, and then takes an invitation. */
 async function invited(first: LaunchedApp, name: string) {
   const alone = await start(name)
   await first.page.invitations.invite({ address: '127.0.0.2' })
@@ -96,7 +96,7 @@ async function invited(first: LaunchedApp, name: string) {
   return till
 }
 
-it('stays T02, with the later sales of both tills, when T01 dies and the house is restored on its computer', async () => {
+it('stays T02, with the later sales of both tills, when T01 dies and the venue is restored on its computer', async () => {
   const first = await startVenue('Odeon')
   const second = await invited(first, 'second')
   await sellSeat(first, 1)
@@ -187,7 +187,7 @@ it('becomes a new till on a new computer, even with the name and path of the dea
   await expect(rescue.restore(backup)).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
 })
 
-it('names another house, puts nothing of this one into it, and finds the way back', async () => {
+it('names another venue, puts nothing of this one into it, and finds the way back', async () => {
   const other = await startVenue('Apollo')
   const foreign = await backUp(other, 'apollo.db')
   await stop(other)

@@ -55,7 +55,7 @@ it('has imported orders, season tickets, renewals and donations again after a re
   await renew()
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
   await page.selling.commit({ ...(await holdSingle(page, 'old-2', 0)), goods, payments: cash(35_00) })
-  // The refund's e-mail is queued by a duty, before the restore or after it.
+  // The refund's email is queued by a background job, before the restore or after it.
   const withoutMail = async () =>
     Object.entries(await booksOf(venue)).filter(([key]) => !/^(mail:|outbox:|config:outbox$)/.test(key))
   const books = await withoutMail()

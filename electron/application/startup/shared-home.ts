@@ -23,7 +23,7 @@ export async function followVoters(nodeAgent: NodeAgent, { access, signal }: Opt
   for await (const { endpoints } of statesOf(nodeAgent, signal)) access.followVoters(endpoints)
 }
 
-/** Makes a till that sells one of its house's computers. Its pages, sessions and baskets stay. */
+/** Makes a till that sells one of its venue's computers. Its pages, sessions and baskets stay. */
 export async function moveIn(joined: Joined, options: Options, running: Running): Promise<NodeAgent> {
   const { cluster, access } = options
   const nodeAgent = await access.share(joined, async () => {
@@ -44,7 +44,7 @@ export async function moveIn(joined: Joined, options: Options, running: Running)
   return nodeAgent
 }
 
-/** Shrinks this computer's nodes to one, and hands that to a keeper. @throws Refusal `CLUSTER_BUSY` */
+/** Shrinks this computer's nodes to one, and hands that to a node agent. @throws Refusal `CLUSTER_BUSY` */
 export async function shareVenue(username: string, terminal: Terminal, options: Options): Promise<NodeAgent> {
   const { connection, replica, terminalId, clock, running } = terminal
   const { nodes } = options.cluster

@@ -59,7 +59,7 @@ function phoneSite(routes: Door['routes'], code: string, files: PageFiles | unde
   }
 }
 
-/** The phones have a listener of their own, because the house's server starts only with the cluster. */
+/** The phones have a listener of their own, because the venue's server starts only with the cluster. */
 export const servingPhones =
   (files: PageFiles | undefined, log: Log): NonNullable<DoorOptions['servePhones']> =>
   async (routes, { code, port }) => {

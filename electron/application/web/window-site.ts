@@ -16,7 +16,7 @@ import { refuse, serveSockets } from './serving/serve-sockets'
 const pagesAtMost = { ofOne: 4, ofAll: 200 }
 /** A hundred seats, chosen one by one, fit. */
 const messageBytesMax = 64 * 1024
-/** A phone that has left the house counts as away after twice this time at most. */
+/** A phone that has left the venue counts as away after twice this time at most. */
 const pingEveryMs = 15_000
 
 const isOwnPage = ({ host, origin }: IncomingHttpHeaders) =>
@@ -29,7 +29,7 @@ const access: Access = {
   proofFor: () => undefined,
 }
 
-/** The audience's window for browsers in the house's network. */
+/** The kiosk for browsers in the venue's network. */
 export function windowSite(services: Services, files: PageFiles, log: Log): Site {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
   const pagesOf = audiencePages(services, log)

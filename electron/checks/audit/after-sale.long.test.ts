@@ -132,7 +132,7 @@ describe('a void', () => {
   })
 })
 
-it('is refused, or takes a yes, when the time that the house gives for it is over', async () => {
+it('is refused, or takes a yes, when the time that the venue gives for it is over', async () => {
   const text = keyspace.config.selling.encode({ holdTtlMs: 600_000, voidWithinMs: 0, correctWithinMs: 0 })
   const { revision } = await venue.keys.txn({
     compare: [],

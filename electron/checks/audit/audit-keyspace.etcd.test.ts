@@ -59,7 +59,7 @@ describe('what an audit finds nothing wrong with', () => {
     expect(await auditKeyspace(connection)).toMatchObject({ orders: 4, claims: 10, violations: [] })
   })
 
-  it('is every revision of a house in which two terminals are selling', async () => {
+  it('is every revision of a venue in which two terminals are selling', async () => {
     const cluster = await workerCluster()
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
@@ -89,7 +89,7 @@ describe('what an audit finds nothing wrong with', () => {
     expect(await auditKeyspace(connection)).toMatchObject({ orders: 20, claims: 40, violations: [] })
   })
 
-  it('is the demonstration, and what is sold in it', async () => {
+  it('is the demo, and what is sold in it', async () => {
     const connection = (await workerCluster()).connection()
     await loadDemo({ connection, now: Date.now(), seed: 1, log })
     const { keys, orders, violations } = await auditKeyspace(connection)

@@ -1,5 +1,5 @@
 /**
- * Checks a backup in a separate, low-priority process, so that restoring and auditing a large house does not slow down
+ * Checks a backup in a separate, low-priority process, so that restoring and auditing a large venue does not slow down
  * selling. The process ends after one backup, or with the application.
  */
 import { MessageError, messageIn } from '#shared/languages/coded'

@@ -15,7 +15,7 @@ export interface BackupToCheck {
   namespace: string
   /** The credentials of `root`, if the cluster has users. */
   credentials: Credentials | undefined
-  /** It was taken just now, and is written again without whatever the house has erased. */
+  /** It was taken just now, and is written again without whatever the venue has erased. */
   isNew?: boolean
 }
 

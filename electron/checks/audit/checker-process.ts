@@ -17,7 +17,7 @@ export interface CheckedBackup {
 }
 
 export interface CheckQuestion extends BackupToCheck {
-  /** The house to whose sales the check gives way. */
+  /** The venue to whose sales the check gives way. */
   beside?: Connection['access'] | undefined
 }
 

@@ -1,9 +1,9 @@
 import type { AuditRecord } from '../../data/keyspace'
 
 /**
- * Evidence that early releases did not write. The tills of a house are updated one by one, so a rule that needs such
- * evidence applies to each till from the revision of its first audit record that has it. Add a row for each new rule
- * that old data cannot meet.
+ * Evidence that early releases did not write. The tills of a venue are updated one by one, so a rule that needs such
+ * evidence applies to each till from the revision of its first audit record that has it. Add a row for each new rule that
+ * old data cannot meet.
  */
 const shownBy = {
   numbers: (record: AuditRecord) => record.numbers !== undefined,

@@ -30,7 +30,7 @@ it('rests between steps once it has seen a till sell', async () => {
   expect(await rests(sale, {})).toEqual([false, false, true, true])
 })
 
-it('does not rest in a house whose tills only show that they run', async () => {
+it('does not rest in a venue whose tills only show that they run', async () => {
   expect(await rests(keyspace.presence.key('T01'), {})).toEqual([false, false, false, false])
 })
 

@@ -8,7 +8,7 @@ export type GiveWay = () => Promise<void>
 export const usualWay = {
   /** Short work is not held up. */
   afterMs: 10_000,
-  /** The house counts as selling for so long after a till's last record. */
+  /** The venue counts as selling for so long after a till's last record. */
   sellsForMs: 60_000,
   restsPerWork: 3,
   /** All rests together. etcd keeps the revision that is being read for an hour. */
@@ -16,8 +16,8 @@ export const usualWay = {
 }
 
 /**
- * Lets long work rest while the house sells. A low priority is not enough: the work shares caches and memory with the till, and
- * the node that serves it has the usual priority.
+ * Lets long work rest while the venue sells. A low priority is not enough: the work shares caches and memory with the
+ * till, and the node that serves it has the usual priority.
  */
 export function givingWay(venue: Pick<Connection, 'range'>, way = usualWay): GiveWay {
   const prefix = keyspace.ledger.prefix()
@@ -35,7 +35,7 @@ export function givingWay(venue: Pick<Connection, 'range'>, way = usualWay): Giv
   }
 
   return async () => {
-    // A house that does not answer sells nothing, and the work does not wait for it.
+    // A venue that does not answer sells nothing, and the work does not wait for it.
     look().catch(() => {})
     const now = performance.now()
     const isInTheWay = now - startedAt > way.afterMs && now - soldAt < way.sellsForMs

@@ -5,7 +5,7 @@ import { auditPart } from '../../data/keyspace/audit-chain'
 
 const { era: restoreEpoch, terminal, event, ledger: sequences, audit, venue, config } = keyspace
 
-/** What tells one house from another, in a cluster or in a backup. */
+/** What tells one venue from another, in a cluster or in a backup. */
 export interface VenueMarks {
   /** Absent below level 5. */
   houseId?: string | undefined
@@ -21,7 +21,7 @@ export interface VenueInBackup extends VenueMarks {
   ledgers: Record<string, { lastAudit: number; lastOrder: number }>
 }
 
-/** A house whose tills were enrolled at other moments is another one. Without any till, it could be either. */
+/** A venue whose tills were enrolled at other moments is another one. Without any till, it could be either. */
 export function isAnotherVenue(one: Omit<VenueMarks, 'eventIds'>, other: typeof one): boolean {
   if (one.houseId !== undefined && one.houseId === other.houseId) return false
   const isShared = ({ terminalId, enrolledAt }: StoredTerminal) =>

@@ -10,7 +10,7 @@ import { paidBackIn } from './money'
 import { addTo, type Figures } from './reported'
 
 /*
- * The second book-keeper's accounts. The booking lines are transfers from one account to another; here each account is
+ * The second report check's accounts. The booking lines are transfers from one account to another; here each account is
  * worked out by itself, from what it stands for.
  */
 
@@ -79,7 +79,7 @@ const ofMethod: Record<string, Account> = {
   agency: 'agencies',
 }
 
-/** Money as it came and went, the deposits that the house holds, and what it has to give back. */
+/** Money as it came and went, the deposits that the venue holds, and what it has to give back. */
 function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
   const moved = (day: string, method: string, minor: number, roundingMinor = 0): Line[] => [
     [day, ofMethod[method] ?? 'otherMoney', minor + roundingMinor],

@@ -6,7 +6,7 @@ import type { Order } from '#shared/orders/order'
 import { moneyEntries } from './money'
 
 /*
- * The second book-keeper's cash book. It reads no posting: the orders' shift marks and the movements say what each Z
+ * The second report check's cash book. It reads no posting: the orders' shift marks and the movements say what each Z
  * report must show, and what must have gone between each tray and the safe.
  */
 

@@ -2,7 +2,7 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
 
 /*
- * The second book-keeper's journal: what each order means, worked out from its stored fields. It shares no arithmetic
+ * The second report check's journal: what each order means, worked out from its stored fields. It shares no arithmetic
  * with selling, the reports or the papers, so that it finds their mistakes.
  */
 
@@ -18,7 +18,7 @@ export interface Booked extends Dated {
   till: string
 }
 
-/** A ticket added to an order or removed from it. `kept` is the change in the house's money, fee included. */
+/** A ticket added to an order or removed from it. `kept` is the change in the venue's money, fee included. */
 export interface TicketEntry extends Booked {
   line: TicketLine
   tickets: number
@@ -33,7 +33,7 @@ export const wasPaid = ({ status, payments }: Order) =>
   status === 'void' ||
   (status === 'other' && payments.some(own => own.status === 'captured'))
 
-/** The rate of a ticket's tax: that of its production, or else the house's. */
+/** The rate of a ticket's tax: that of its production, or else the venue's. */
 export const rateOf = ({ taxes }: Order, { charges }: TicketLine): number =>
   (charges ? charges.tax : taxes[0])?.basisPoints ?? 0
 
@@ -185,7 +185,7 @@ export function ticketEntries(order: Order): TicketEntry[] {
   return entries
 }
 
-/** The entries that this house books. Its earlier system has booked and taxed what it sold itself. */
+/** The entries that this venue books. Its earlier system has booked and taxed what it sold itself. */
 export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
     ({ tickets, at }) =>

@@ -107,7 +107,7 @@ function bookTicket(
   for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
 }
 
-/** The house owes the tax of each receipt; an organiser bears that of each event's tickets. */
+/** The venue owes the tax of each receipt; a promoter bears that of each event's tickets. */
 function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: Books): void {
   const taxable = new Map<string, number>()
   // Releases up to 0.4.0 rounded for each ticket, and their receipts stay as they were printed.

@@ -46,13 +46,13 @@ export function goodsEntries(order: Order): GoodsEntry[] {
   })
 }
 
-/** The house holds a deposit until it is paid back, or until its order is paid. */
+/** The venue holds a deposit until it is paid back, or until its order is paid. */
 export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
   const entry = (booked: Booked, net: number) => ({ ...booked, what: 'deposits', pieces: 0, net })
   const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
   const usedMinor = total(taken.map(own => own.amountMinor)) - total(returned.map(own => own.amountMinor))
-  // Until it is paid back, the house also holds what is due for goods.
+  // Until it is paid back, the venue also holds what is due for goods.
   const forTickets = withoutGoods(order).refunds
   const forGoods = order.refunds
     .filter(({ isDeposit }) => !isDeposit)

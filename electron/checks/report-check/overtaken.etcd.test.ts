@@ -20,7 +20,7 @@ it('begins again if room is made while it reads, and says so', async () => {
   let readings = 0
   const overtaken = Object.create(keys)
   overtaken.pages = async function* (...asked: Parameters<typeof keys.pages>) {
-    // The reports' copy reads the orders first, and then the book-keeper does.
+    // The reports' copy reads the orders first, and then the report check does.
     if (asked[0] === 'order:' && ++readings === 2) await makeRoom()
     yield* keys.pages(...asked)
   }

@@ -1,7 +1,7 @@
 import { addTo, type Figures } from './reported'
 
 /**
- * The book-keeper's own figures, and with them those of single dates added up by production.
+ * The report check's own figures, and with them those of single dates added up by production.
  * @param productionIds by event; one without is a production of its own
  */
 export function withRuns(figures: Figures, productionIds: ReadonlyMap<string, string | undefined>): Figures {

@@ -3,7 +3,7 @@ import { priceNameOf, ticketEntries, total, wasPaid } from './entries'
 import { withoutGoods } from './goods'
 import { addTo, type Figures } from './reported'
 
-/** What organisers' statements must show of these orders: the sales at each list price, and what cards have paid. */
+/** What promoters' statements must show of these orders: the sales at each list price, and what cards have paid. */
 export function statementFigures(orders: readonly Order[]): Figures {
   const figures: Figures = new Map()
   for (const order of orders.filter(wasPaid)) {

@@ -8,7 +8,7 @@ interface Kind<Value> {
   decode(text: string): Decoded<Value>
 }
 
-/** What the book-keeper works from, at one revision. It leaves out what cannot be read: the audit reports that. */
+/** What the report check works from, at one revision. It leaves out what cannot be read: the audit reports that. */
 export async function storedAt(connection: Connection, revision: number) {
   async function read<Value>(kind: Kind<Value>, having = ''): Promise<Value[]> {
     const values: Value[] = []

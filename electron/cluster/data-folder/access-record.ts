@@ -18,7 +18,7 @@ const accessRecord = z.looseObject({
   username: z.string().optional(),
   /** Every address at which the inviting computer has been found. Undefined if no till invited this one. */
   hosts: z.array(z.string()).optional(),
-  /** The subfolder of this computer's keeper, where the house's computers are the cluster. */
+  /** The subfolder of this computer's node agent, where the venue's computers are the cluster. */
   keeper: z.string().optional(),
   /** The key and the password, as JSON. */
   secrets: z.looseObject({ keptBy: z.enum(['system', 'file']), sealed: z.string() }),

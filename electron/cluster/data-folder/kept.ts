@@ -45,7 +45,7 @@ export function keptIn(dataDir: string) {
       await folderId.write(drawn)
       return drawn
     },
-    /** For each usual subfolder whose till is of another house, the one that is used instead. Each start checks it. */
+    /** For each usual subfolder whose till is of another venue, the one that is used instead. Each start checks it. */
     tillFolders: orNothing(
       keptValue(join(dataDir, 'till-folders.json'), 'folders', z.record(z.string(), z.string())),
     ),
@@ -53,7 +53,7 @@ export function keptIn(dataDir: string) {
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */
     lastVersion: orNothing(keptValue(join(dataDir, 'version.json'), 'version', z.string())),
-    /** A hash of the code with which `--join` last joined a house. */
+    /** A hash of the code with which `--join` last joined a venue. */
     joinedWith: orNothing(keptValue(join(dataDir, 'joined.json'), 'code', z.string())),
     /** Who may take over or restore at this till while no cluster answers. */
     managers: orNothing(

@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { mkdir, rename, syncFolder } from '../../platform/os/file-system'
 
-/** The files and folders that belong to the application on this computer, not to a house. */
+/** The files and folders that belong to the application on this computer, not to a venue. */
 const ofApplication = [
   'claims',
   'run.json',
@@ -19,7 +19,7 @@ const ofSystem =
 const asidePrefix = 'house-until-'
 
 /**
- * Moves all of a house's files, including its backups, into a subfolder, so that a new house can start in the data
+ * Moves all of a venue's files, including its backups, into a subfolder, so that a new venue can start in the data
  * folder. Nothing is deleted.
  * @returns that subfolder
  */

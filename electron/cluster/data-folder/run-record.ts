@@ -10,7 +10,7 @@ const runRecord = z.looseObject({
   /** The process's start time, as the system reports it. The pid alone may belong to another program by now. */
   startedAt: z.string(),
   host: z.enum(['browser', 'desktop']),
-  /** Its pages are the audience's window. */
+  /** Its pages are the kiosk. */
   isWindow: z.boolean().optional(),
   /** It is about to end, so its address is of no use. */
   isEnding: z.boolean().optional(),

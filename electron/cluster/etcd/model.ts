@@ -102,7 +102,7 @@ export class ClusterFailure extends MessageError {
       /** The request itself is wrong, whatever the cluster holds: a fault of ours. */
       | 'malformed'
       | 'permission-denied'
-      /** Never sent: the house is at a higher level than this release knows, or at a lower one than the value needs. */
+      /** Never sent: the venue is at a higher level than this release knows, or at a lower one than the value needs. */
       | 'house-newer'
       | 'house-older'
       /** Never sent: changes are coming back after a restore, or one that could not has locked a key. */

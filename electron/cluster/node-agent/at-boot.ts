@@ -7,13 +7,13 @@ import { applicationId } from '../../platform/installation'
 import { platform } from '../../platform/os'
 import { mkdir, rm } from '../../platform/os/file-system'
 
-/** The keeper's last argument when the system starts it. */
+/** The node agent's last argument when the system starts it. */
 export const byItself = '--by-itself'
 
-/** What the keeper needs to find etcd. Windows may not have loaded the user's profile at boot. */
+/** What the node agent needs to find etcd. Windows may not have loaded the user's profile at boot. */
 const passedOn = /^(PATH|ETCD_BIN|TICKETCD_CACHE_DIR|ELECTRON_RUN_AS_NODE|(LOCAL)?APPDATA)$/i
 
-/** Tells the system to start this very keeper, or no longer. Each start repeats it, so the entry follows an update. */
+/** Tells the system to start this very node agent, or no longer. Each start repeats it, so the entry follows an update. */
 export async function startAtBoot(
   script: string,
   dataDir: string,

@@ -15,7 +15,7 @@ import {
 import { nameIn } from './rules/view'
 import { isServing, leaderIn } from './rules/word'
 
-/** What people decide about the computers. A decision goes into the roll, and the leader's keeper carries it out. */
+/** What people decide about the computers. A decision goes into the roll, and the leader's node agent carries it out. */
 export function decisions({ identity, memory, sight }: Parts, links: Links, node: OwnNode) {
   const change = (edit: (roster: Roster) => Roster) =>
     memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))

@@ -14,19 +14,19 @@ import type { News } from './news'
 import type { Orders } from './orders'
 import { refused } from './refuse'
 
-/** A data folder's keeper, as the application or a command has it. */
+/** A data folder's node agent, as the application or a command has it. */
 export interface NodeAgent extends Told<News> {
   /** @throws Refusal */
   ask: Ask<Orders>
-  /** Ends the keeper and its node, unless it is to stay or has other followers. */
+  /** Ends the node agent and its node, unless it is to stay or has other followers. */
   close(): Promise<void>
 }
 
 export interface FollowOptions {
   dataDir: string
-  /** The keeper's subfolder. */
+  /** The node agent's subfolder. */
   keeper: string
-  /** On a computer that keeps data, the keeper outlasts this process. */
+  /** On a computer that keeps data, the node agent outlasts this process. */
   stays?: boolean | undefined
   log: Log
 }
@@ -35,7 +35,7 @@ const startsWithinMs = 60_000
 const startAgainMs = 1_000
 
 /**
- * Follows the keeper of a data folder. It is started if none runs, if it dies, or if it is of an older version.
+ * Follows the node agent of a data folder. It is started if none runs, if it dies, or if it is of an older version.
  * @throws DataFolderFailure
  */
 export async function followNodeAgent(options: FollowOptions): Promise<NodeAgent> {
@@ -96,7 +96,7 @@ async function reach(options: FollowOptions, onNews: (news: News) => void) {
   throw dataFolderFailure(folder, new Error('its background process does not answer'))
 }
 
-/** @returns undefined if the keeper ends before its first news */
+/** @returns undefined if the node agent ends before its first news */
 async function hear(address: string, onNews: (news: News) => void) {
   const heard = toldState<News | undefined>(undefined)
   const line = await callAt<Orders, News>(address, news => {
@@ -122,7 +122,7 @@ function startNodeAgent({ dataDir, keeper }: FollowOptions) {
   return { status: () => (child.signalCode ? 0 : child.exitCode), complaint: () => complaint.trim() }
 }
 
-/** @throws Refusal `COMPUTERS_REFUSED` in a house whose computers are not the cluster */
+/** @throws Refusal `COMPUTERS_REFUSED` in a venue whose computers are not the cluster */
 export function requireNodeAgent(nodeAgent: NodeAgent | undefined): NodeAgent {
   if (!nodeAgent) throw refused('not-shared')
   return nodeAgent

@@ -1,4 +1,4 @@
-/** The keeper as the rest of the application sees it. */
+/** The node agent as the rest of the application sees it. */
 
 export { followNodeAgent, type NodeAgent, requireNodeAgent } from './follow'
 export { foundVenue } from './joining/found'

@@ -76,7 +76,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     expect(await hatch.command('audit')).toMatchObject({ ok: true, orders: 6 })
   })
 
-  it('stay apart from another house that gets their addresses, and are replaced in one step', async () => {
+  it('stay apart from another venue that gets their addresses, and are replaced in one step', async () => {
     using site = new Site()
     const [office, neighbour] = await Promise.all([
       openVenueAt(site.add('office')),
@@ -93,7 +93,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     await office.asAdmin(page => page.computers.replace({ id }))
     await foyer.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
     const [next, code] = [site.add('next'), await shownCode(office)]
-    // The power fails as soon as the house has taken the code.
+    // The power fails as soon as the venue has taken the code.
     const cutShort = next.switchOn('--join', code).catch(() => {})
     await office.sees('the new computer', ({ computers }) =>
       computers.some(({ name }) => name.includes('next')),

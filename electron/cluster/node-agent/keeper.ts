@@ -1,6 +1,6 @@
 /**
- * The keeper's process: `keeper DATA_FOLDER SUBFOLDER`. It is apart from the till, so that a busy till cannot stall the
- * votes, and a closed one does not take its node along. docs/internals/computers.md says what it does.
+ * The node agent's process: `keeper DATA_FOLDER SUBFOLDER`. It is apart from the till, so that a busy till cannot stall
+ * the votes, and a closed one does not take its node along. docs/internals/computers.md says what it does.
  */
 
 import { join } from 'node:path'
@@ -24,7 +24,7 @@ const folder = join(dataDir, subfolder)
 // Its parent reads why it did not start, and may be gone later.
 process.stderr.on('error', () => {})
 
-/** The data folder may have joined another house, or be gone. */
+/** The data folder may have joined another venue, or be gone. */
 const isInUse = () =>
   readAccess(dataDir).then(
     access => access?.keeper === subfolder,

@@ -1,7 +1,7 @@
 import type { Topology } from '#shared/computers/topology'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 
-/** What a keeper tells the processes that follow it, at each change. */
+/** What a node agent tells the processes that follow it, at each change. */
 export interface News {
   version: string
   house: Topology

@@ -2,13 +2,13 @@ import type { Log } from '../../platform/logging/log'
 import type { Identity, Memory } from './record'
 import type { Sight } from './rules/word'
 
-/** A keeper's files are in `folder`, which is a subfolder of the data folder. */
+/** A node agent's files are in `folder`, which is a subfolder of the data folder. */
 export interface Folders {
   dataDir: string
   folder: string
 }
 
-/** What every part of a running keeper starts from. */
+/** What every part of a running node agent starts from. */
 export interface Parts extends Folders {
   identity: Identity
   memory: Memory

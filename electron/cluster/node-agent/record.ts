@@ -9,7 +9,7 @@ import type { KeyPair } from '../etcd/certificates'
 import { roster } from './rules/roster'
 import { reached } from './rules/word'
 
-/** `house.json`: what a computer remembers of its house. */
+/** `house.json`: what a computer remembers of its venue. */
 const venueRecord = z.looseObject({
   v: z.literal(1),
   roll: roster,
@@ -35,7 +35,7 @@ export interface Identity extends KeyPair {
 export const idOf = ({ fingerprint256 }: { fingerprint256: string }): string =>
   fingerprint256.replaceAll(':', '').toLowerCase()
 
-/** Reads the key in a keeper's folder, or draws one. */
+/** Reads the key in a node agent's folder, or draws one. */
 export async function identityIn(folder: string): Promise<Identity> {
   const path = join(folder, 'key.json')
   let pair: KeyPair | undefined = await readJsonFile(path, keyRecord)
@@ -55,7 +55,7 @@ export const writeRecord = (folder: string, record: VenueRecord) => writeJsonFil
 
 export type Memory = ReturnType<typeof remember>
 
-/** The record of a running keeper. A change counts at once, so that a full disk cannot keep a node from stepping down. */
+/** The record of a running node agent. A change counts at once, so that a full disk cannot keep a node from stepping down. */
 export function remember(folder: string, read: VenueRecord) {
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const listeners: ((before: VenueRecord['roll']) => void)[] = []

@@ -26,12 +26,12 @@ import { nameIn, topologyIn } from './rules/view'
 import { isServing, leaderIn, type Said, type Sight } from './rules/word'
 import { stayAwake } from './stay-awake'
 
-/** How long a keeper that has just started does not yet call the others silent. */
+/** How long a node agent that has just started does not yet call the others silent. */
 const looksAroundMs = 2_500
 
 export type RunningNodeAgent = Awaited<ReturnType<typeof runNodeAgent>>
 
-/** Puts a keeper together, and starts its work. */
+/** Puts a node agent together, and starts its work. */
 export async function runNodeAgent(
   options: Folders & { version: string; log: Log; onNews(news: News): void },
 ) {

@@ -17,7 +17,7 @@ import { until } from '../../tools/testing/computers/until'
 import { makeDisk } from '../../tools/testing/hanging-disk'
 import { soaking } from '../../tools/testing/seed'
 
-// Each test goes on with the house that the one before has left, because building one takes long.
+// Each test goes on with the venue that the one before has left, because building one takes long.
 describe.skipIf(!mayMakeNetworks())(
   'three computers (needs network namespaces)',
   { timeout: 400_000, retry: 0 },
@@ -95,7 +95,7 @@ describe.skipIf(!mayMakeNetworks())(
       await untilThree(office)
     })
 
-    it('end up as one house when two people take over at once', async () => {
+    it('end up as one venue when two people take over at once', async () => {
       await Promise.all(all().map(one => one.sell()))
       await office.shutDown()
       bar.plug.cut()

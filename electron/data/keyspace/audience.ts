@@ -5,8 +5,8 @@ import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 /**
- * An order that the audience's window has begun to take money for or to print. It is written before the card terminal
- * is asked, and removed when the tickets are out, so no crash forgets the guest.
+ * An order that the kiosk has begun to take money for or to print. It is written before the card terminal is asked, and
+ * removed when the tickets are out, so no crash forgets the guest.
  */
 export const pickup = aggregate(
   'pickup',

@@ -82,7 +82,7 @@ export const config = {
     training: 'none',
     comesBack: 'with-trail',
   }),
-  /** The house this cluster sells for. */
+  /** The venue this cluster sells for. */
   venue: setting(
     'venue',
     z.looseObject({
@@ -91,7 +91,7 @@ export const config = {
       currency: currency.optional(),
       /** A sentence at the foot of every paper. */
       paperNote: z.string().max(160).optional(),
-      /** The colour of the house, such as `#1f4fd6`. */
+      /** The colour of the venue, such as `#1f4fd6`. */
       accent: z.string().optional(),
       languages: venueLanguages.loose().optional(),
     }),
@@ -132,7 +132,7 @@ export const config = {
     since: '0.11.0',
     version: formatVersions.changes,
   }),
-  /** Absent in a house that has updated, until a manager sets it. */
+  /** Absent in a venue that has updated, until a manager sets it. */
   drawers: setting('drawers', drawerRules.loose(), {
     secrets: [],
     training: 'all',
@@ -198,7 +198,7 @@ export const config = {
     comesBack: 'newest',
     since: '0.10.0',
   }),
-  /** What the audience's window allows. Absent until a manager changes it. */
+  /** What the kiosk allows. Absent until a manager changes it. */
   audience: setting('audience', storedAudienceRules.loose(), {
     version: formatVersions.changes,
     downgrade: ({ reserveLaterForMs, ...older }) => (reserveLaterForMs ? undefined : older),
@@ -207,14 +207,14 @@ export const config = {
     comesBack: 'alone',
     since: '0.10.0',
   }),
-  /** The codes that collect orders are made with it. Written once, when the audience's window is first used. */
+  /** The codes that collect orders are made with it. Written once, when the kiosk is first used. */
   collectSecret: setting('collect-secret', z.looseObject({ collectSecret: z.string() }), {
     secrets: ['collectSecret'],
     training: 'none',
     comesBack: 'alone',
     since: '0.10.0',
   }),
-  /** The house's own names for the accounts of its booking lines. */
+  /** The venue's own names for the accounts of its booking lines. */
   accounts: setting(
     'accounts',
     z.looseObject({
@@ -229,7 +229,7 @@ export const config = {
       since: '0.9.0',
     },
   ),
-  /** The house's mail server. From level 5 on it has no password: each till keeps its own. */
+  /** The venue's mail server. From level 5 on it has no password: each till keeps its own. */
   mail: setting('mail', storedMailServer, {
     secrets: ['mailPassword'],
     training: 'none',
@@ -242,7 +242,7 @@ export const config = {
     comesBack: 'newest',
     since: '0.11.0',
   }),
-  /** Where guests reach the audience's window from the internet, without a closing slash. */
+  /** Where guests reach the kiosk from the internet, without a closing slash. */
   publicAddress: setting('public-address', z.looseObject({ url: z.string() }), {
     secrets: [],
     training: 'none',
@@ -257,8 +257,8 @@ export const config = {
     since: '0.10.0',
   }),
   /**
-   * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
-   * of `users`. They are written last, so an empty list means that loading is unfinished.
+   * Present only in demo data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords of
+   * `users`. They are written last, so an empty list means that loading is unfinished.
    */
   demo: setting(
     'demo',
@@ -289,7 +289,7 @@ export const config = {
     z.looseObject({ keys: z.array(apiKey.extend({ secretHash: z.string() }).loose()) }),
     { secrets: ['secretHash'], training: 'none', comesBack: 'alone', since: '0.10.0' },
   ),
-  /** Identifies this house's backups in a folder that several houses share. A restore keeps the id. */
+  /** Identifies this venue's backups in a folder that several venues share. A restore keeps the id. */
   backupOwner: setting('backup-owner', z.looseObject({ ownerId: id }), {
     secrets: [],
     training: 'none',

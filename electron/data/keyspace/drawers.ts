@@ -51,7 +51,7 @@ export const closing = aggregate('closing', ['day', 'shift'], reports.closing, {
 })
 export const closingKey = ({ day, number }: ShiftMark) => closing.key(day, auditPart(number))
 
-/** A closed settlement with an organiser, or a supplement to it. */
+/** A closed settlement with a promoter, or a supplement to it. */
 export const settlement = aggregate('settlement', ['number', 'supplement'], settlements.settlement, {
   kept: false,
   person: 'nobody',
@@ -92,7 +92,7 @@ export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, {
 export const aloneKey = ({ day, operationId }: Pick<DoneAlone, 'day' | 'operationId'>) =>
   alone.key(day, operationId)
 
-/** The last numbers that the house has given. There is one such key, `series:drawers`. */
+/** The last numbers that the venue has given. There is one such key, `series:drawers`. */
 export const series = aggregate(
   'series',
   ['of'],

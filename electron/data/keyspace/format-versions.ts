@@ -1,8 +1,8 @@
 import type { Format } from './aggregate'
 
 /**
- * What each level of a house allows. A release that stores something which the release before would misread adds a
- * level here, and gives its number to the kinds concerned as their `version` (docs/reference/formats.md).
+ * What each level of a venue allows. A release that stores something which the release before would misread adds a level
+ * here, and gives its number to the kinds concerned as their `version` (docs/reference/formats.md).
  */
 export const formatVersions = {
   first: 1,
@@ -19,5 +19,5 @@ export const formatVersions = {
 /** The highest level that this release knows. */
 export const releaseFormatVersion = Math.max(...Object.values(formatVersions))
 
-/** For a till's record and ledger: the shape stays, but `v` rises with the house's level, which stops older tills. */
+/** For a till's record and ledger: the shape stays, but `v` rises with the venue's level, which stops older tills. */
 export const risesWithVenue: Format<unknown> = { version: releaseFormatVersion, downgrade: stored => stored }

@@ -4,7 +4,7 @@ import { instant } from '#shared/events/event'
 import { mailProblem, mailProgress } from '#shared/mail/mail'
 import { aggregate } from './aggregate'
 
-/** An e-mail: for whom, of which kind, and what has become of it. Its words are written when it is sent. */
+/** An email: for whom, of which kind, and what has become of it. Its words are written when it is sent. */
 export const mail = aggregate(
   'mail',
   ['about', 'mailId'],

@@ -24,7 +24,7 @@ function unpacked(stored: unknown): unknown {
   }
 }
 
-/** A month that went to the accountant, with its lines. They are packed, so that a large house's fit into one request. */
+/** A month that went to the accountant, with its lines. They are packed, so that a large venue's fit into one request. */
 export const closedMonth = aggregate(
   'month',
   ['month'],

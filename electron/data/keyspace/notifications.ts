@@ -42,8 +42,8 @@ export const inbox = aggregate(
 )
 
 /**
- * Says that everybody has heard of a cause about an event, so that no till goes through its guests again. It also marks
- * a reply that has stopped e-mails, so that no till obeys it twice.
+ * Says that everybody has heard of a cause about an event, so that no till goes through its guests again. It also marks a
+ * reply that has stopped emails, so that no till obeys it twice.
  */
 export const told = aggregate(
   'told',

@@ -22,7 +22,7 @@ export const user = aggregate(
     /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
     brought: brought.optional(),
-    /** An organiser does not want their sales by e-mail. */
+    /** A promoter does not want their sales by email. */
     stopsSalesMail: z.boolean().optional(),
     /** What a double gave to the record `to`: fields, and consents with the answers that they replaced. */
     gave: z
@@ -44,7 +44,7 @@ export const user = aggregate(
 )
 export type User = ReturnType<typeof user.read>
 
-/** The presenter whose events a user may see as their organiser. A record that was merged into another has no rights. */
+/** The presenter whose events a user may see as their promoter. A record that was merged into another has no rights. */
 export const presenterIn = ({ role, state, mergedInto, presenter }: User): string | undefined =>
   role === 'customer' && state === 'active' && mergedInto === undefined ? presenter : undefined
 
@@ -52,7 +52,7 @@ export const presenterIn = ({ role, state, mergedInto, presenter }: User): strin
 export const passwordMark = (passwordHash = ''): string =>
   createHash('sha256').update(passwordHash).digest('base64url')
 
-/** The owner of a lower-case e-mail address. Created only if absent, so two tills never give it to two people. */
+/** The owner of a lower-case email address. Created only if absent, so two tills never give it to two people. */
 export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }), {
   kept: false,
   person: 'by-own-rule',

@@ -6,19 +6,19 @@ import { deed } from './terminals'
 
 const common = { secrets: [], repeats: [], training: 'none', since: '0.11.0' } as const
 
-/** The cluster's time since it last went back. Within an era, a revision names one transaction. */
+/** The cluster's time since it last went back. Within a restore epoch, a revision names one transaction. */
 export const era = aggregate(
   'era',
   ['of'],
   z.looseObject({
-    /** Sorts after the ids of earlier eras. */
+    /** Sorts after the ids of earlier restore epochs. */
     eraId: id,
-    /** The id of the house's first era. */
+    /** The id of the venue's first restore epoch. */
     houseId: id,
     clusterId: z.string(),
-    /** The era has the revisions after this one. */
+    /** The restore epoch has the revisions after this one. */
     from: z.number().int(),
-    /** The earlier eras that led to this one, each with the last revision that the cluster has of it. */
+    /** The earlier restore epochs that led to this one, each with the last revision that the cluster has of it. */
     past: z.record(id, z.number().int()),
     /** The tills whose journals have nothing more to bring. */
     handedIn: z.array(id),
@@ -30,7 +30,7 @@ export const era = aggregate(
         replayer: id.optional(),
       })
       .optional(),
-    /** Absent until the era's first round is over, and in a house's first era. */
+    /** Absent until the restore epoch's first round is over, and in a venue's first restore epoch. */
     outcome: recovery.recoveryOutcome.optional(),
   }),
   { ...common, kept: true, person: 'nobody', comesBack: 'never' },

@@ -25,7 +25,7 @@ export const terminal = aggregate(
     terminalId: id,
     name: z.string().max(80),
     enrolledAt: instant,
-    /** The highest house level that the till knew when it was enrolled. Absent before release 0.9.0. */
+    /** The highest venue level that the till knew when it was enrolled. Absent before release 0.9.0. */
     firstLevel: z.number().int().optional(),
     folder: z.string(),
     /** Tells apart tills whose computers share a name. Absent for a till on the cluster of its own computer. */
@@ -56,14 +56,14 @@ export const terminal = aggregate(
     summaryFolder: summaryFolder.optional(),
     /** Absent: an embedded cluster is backed up into the data folder. */
     backupFolder: backupFolder.optional(),
-    /** Absent: the house's server is off at this till. */
+    /** Absent: the venue's server is off at this till. */
     server: serverSettings.loose().optional(),
     /**
      * The cluster that the till last compared its journal with; empty while it must compare again. Absent if nobody
      * waits for this till: it has never compared, or an admin said that it will not come back.
      */
     comparedWith: z.string().optional(),
-    /** The era, or without one the cluster, in which the last numbers were read from paper in place of its journal. */
+    /** The restore epoch, or without one the cluster, in which the last numbers were read from paper in place of its journal. */
     paperReadIn: z.string().optional(),
     /** It was given up before that. */
     isPaperDue: z.boolean().optional(),
@@ -105,9 +105,9 @@ export const presence = aggregate(
     runsNodes: z.boolean().optional(),
     /** The application's version. Releases up to 0.3.0 omit it. */
     version: z.string().optional(),
-    /** The highest house level that the till knows. Default: 1. */
+    /** The highest venue level that the till knows. Default: 1. */
     level: z.number().int().optional(),
-    /** This till can deliver the house's notifications. */
+    /** This till can deliver the venue's notifications. */
     notifies: z.boolean().optional(),
     clock: instant,
     beat: z.number().int().min(0),

@@ -10,7 +10,7 @@ export function placeIn(
   event: Pick<Event, 'location' | 'plan'> & Partial<Pick<Event, 'eventId' | 'venueId'>>,
 ): EventPlace {
   const { eventId = '', venueId = '', location } = event
-  // Seats that belong to no hall's plan are the house's too.
+  // Seats that belong to no hall's plan are the venue's too.
   const hasSeats = [...(state.inventories.get(eventId)?.areas.values() ?? [])].some(({ section }) => section)
   return placeOf(event, {
     venue: state.venues.get(venueId)?.value ?? venueOf(state),

@@ -41,7 +41,7 @@ export {
 } from './venue-settings'
 export { capacityOf, eventRow, listedEvent, summarise, venueOf } from './views'
 
-/** How long a house nobody looks at is kept up to date, so that a page coming back resumes. */
+/** How long a venue nobody looks at is kept up to date, so that a page coming back resumes. */
 const idleInventoryMs = 60_000
 /** A watch brings a revision in milliseconds, and a lost one is open again within seconds. */
 const reachedWithinMs = 10_000
@@ -61,7 +61,7 @@ export interface Replica {
   open(eventIds: Iterable<string>): Promise<void>
   /** Whether an event is being loaded, so that the state may lack its reservations. */
   isOpening(): boolean
-  /** The live house of an event that is loaded, or undefined when there is no such event. */
+  /** The live venue of an event that is loaded, or undefined when there is no such event. */
   inventory(eventId: string): Feed<Inventory, InventoryChange> | undefined
   /** `why`: the matching words of each event, if the list does not show them. */
   search(query: EventQuery): { eventIds: string[]; why: Record<string, string> }
@@ -186,7 +186,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     events.publish(revision, { changed, removed })
   }
 
-  /** An event that is gone has no house to show; its feed goes quiet and the list says that it was removed. */
+  /** An event that is gone has no venue to show; its feed goes quiet and the list says that it was removed. */
   const restartInventory = (eventId: string, feed: Feed<Inventory, InventoryChange>) => {
     if (inventoryView(state, eventId)) feed.startOver()
   }

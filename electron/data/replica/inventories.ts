@@ -1,7 +1,7 @@
 import { emptyClaims, growTo } from './packed-claims'
 import type { AreaState, EventInventory, ReplicaState } from './state'
 
-/* The replica keeps a house or an area from the first key that names it until the last one is gone. */
+/* The replica keeps a venue or an area from the first key that names it until the last one is gone. */
 
 export function inventoryOf(state: ReplicaState, eventId: string): EventInventory {
   let inventory = state.inventories.get(eventId)
@@ -29,7 +29,7 @@ class UnloadedArea implements AreaState {
   }
 }
 
-/** Gives the areas of an unloaded house room for the claims that are about to be applied. */
+/** Gives the areas of an unloaded venue room for the claims that are about to be applied. */
 export function beginLoading(inventory: EventInventory): void {
   inventory.unloaded = false
   for (const [areaId, { area, section }] of inventory.areas) {

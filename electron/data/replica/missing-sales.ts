@@ -7,7 +7,7 @@ import { isShown, locksIn } from './locks'
 import { keptOf, type ReplicaState } from './state'
 import { settingOf } from './venue-settings'
 
-/** Undefined in a house whose tills keep no journal of changes, because it is below level 5. */
+/** Undefined in a venue whose tills keep no journal of changes, because it is below level 5. */
 export const restoreEpochIn = (state: ReplicaState): RestoreEpoch | undefined =>
   keptOf(state, keyspace.era).get(restoreEpochKey)
 

@@ -15,7 +15,7 @@ export interface PlaceFound extends Partial<Pick<Seat, 'zone' | 'kind' | 'door' 
   placeLabel: string
 }
 
-/** What `slot` of `areaId` is, as this terminal knows the house; undefined when there is no such place. */
+/** What `slot` of `areaId` is, as this terminal knows the venue; undefined when there is no such place. */
 export function placeAt(
   state: ReplicaState,
   inventory: EventInventory,

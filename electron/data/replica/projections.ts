@@ -296,7 +296,7 @@ const projections: Partial<Record<string, Projection>> = {
     value => value as unknown,
     (state, [name = ''], touched) => {
       touched.welcome = true
-      // Every house shows the price types and the kinds of hold.
+      // Every venue shows the price types and the kinds of hold.
       if ([keyspace.config.priceTypes.key(), keyspace.config.holds.key()].includes(`config:${name}`))
         for (const eventId of state.inventories.keys()) touched.rebuilt.add(eventId)
     },

@@ -67,9 +67,9 @@ export interface ReplicaState {
   staff: Map<string, UserSummary>
   /** The customers whom a till of 0.10.0 has merged or split, and whose details have not followed yet. */
   unfinishedMerges: Set<string>
-  /** The few customers who are organisers, by username. */
+  /** The few customers who are promoters, by username. */
   organisers: Map<string, UserSummary & { presenter: string }>
-  /** The `passwordMark` of each member of staff, and of each organiser. */
+  /** The `passwordMark` of each member of staff, and of each promoter. */
   passwords: Map<string, string>
   /** The `passwordMark` of each PIN that is set, by its owner. */
   pins: Map<string, string>
@@ -101,7 +101,7 @@ export interface ReplicaState {
   drawers: Map<string, Drawer>
   /** What tills sold and a restored cluster has forgotten, by key. */
   lostSales: Map<string, StoredLostSale>
-  /** What the audience's windows are selling or printing, or have left to the counter, by order id. */
+  /** What the kiosks are selling or printing, or have left to the counter, by order id. */
   pickups: Map<string, Pickup>
   /** The kinds that are kept as they are stored: by the kind's name, then by key. */
   kept: Map<string, Map<string, unknown>>
@@ -166,7 +166,7 @@ export interface Touched {
   users: Set<string>
   /** Usernames whose notifications changed. */
   inboxes: Set<string>
-  /** The orders and users whose e-mails changed. */
+  /** The orders and users whose emails changed. */
   mail: Set<string>
   /** Keys of subscriptions to events. */
   subscriptions: Set<string>

@@ -12,7 +12,7 @@ type Settings = Pick<ReplicaState, 'settings'>
 export const settingOf = <Name extends keyof Config>({ settings }: Settings, name: Name) =>
   settings.get(keyspace.config[name].key()) as ReturnType<Config[Name]['read']> | undefined
 
-/** The tax and the fee that the house and its productions put on tickets. */
+/** The tax and the fee that the venue and its productions put on tickets. */
 export function venueCharges(state: Settings): Charges {
   const { tax, fee, roundsEuro } = settingOf(state, 'selling') ?? {}
   const { productions } = settingOf(state, 'charges') ?? {}
@@ -43,7 +43,7 @@ export function venueCurrency(state: Pick<ReplicaState, 'settings' | 'inventorie
 }
 
 /**
- * A link to the audience's window that works outside the house. Undefined where the house has named no public address.
+ * A link to the kiosk that works outside the venue. Undefined where the venue has named no public address.
  * @param path begins with a slash
  */
 export function publicLink(state: Settings, path: string): string | undefined {

@@ -78,7 +78,7 @@ function occupancy(inventory: EventInventory) {
   return total
 }
 
-/** One event's house with all its seats, or undefined when there is no such event. */
+/** One event's venue with all its seats, or undefined when there is no such event. */
 export function inventoryView(state: ReplicaState, eventId: string): Inventory | undefined {
   const inventory = state.inventories.get(eventId)
   const event = inventory?.event?.value
@@ -115,7 +115,7 @@ export function inventoryView(state: ReplicaState, eventId: string): Inventory |
   }
 }
 
-/** The change to send to the screens that show this house; undefined if `touched` does not affect it. */
+/** The change to send to the screens that show this venue; undefined if `touched` does not affect it. */
 export function inventoryChange(
   state: ReplicaState,
   eventId: string,
@@ -145,7 +145,7 @@ export function inventoryChange(
   return change
 }
 
-/** The house this cluster sells for: the one its settings name, or the first there is. */
+/** The venue this cluster sells for: the one its settings name, or the first there is. */
 export function venueOf(state: ReplicaState): Venue | undefined {
   const chosen = settingOf(state, 'venue')
   const named = chosen && state.venues.get(chosen.venueId)

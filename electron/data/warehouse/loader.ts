@@ -33,7 +33,7 @@ export interface Loader {
 
 /** Changes are batched: a write's overhead equals a hundred orders, and nobody reads figures faster than this. */
 const betweenWritesMs = 500
-/** How often the position is stored in a quiet house, so that a restart has little to catch up with. */
+/** How often the position is stored in a quiet venue, so that a restart has little to catch up with. */
 const quietPositionMs = 10_000
 /** These are many, and few of them have rows. A rebuild reads them last, and only where they may have any. */
 const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
@@ -213,7 +213,7 @@ async function countOf(connection: Connection): Promise<number> {
   return count
 }
 
-/** The audit trail, if the house has gift cards, or has imported some and taken them back: it says when a manager issued one. */
+/** The audit trail, if the venue has gift cards, or has imported some and taken them back: it says when a manager issued one. */
 async function withGifts(connection: Connection, revision: number): Promise<string[]> {
   for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
     const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })

@@ -18,7 +18,7 @@ export interface SummaryPlan {
   folder: string
   /** `2026-12-16` */
   day: string
-  /** The house's IANA time zone. */
+  /** The venue's IANA time zone. */
   timeZone: string
   /** Which terminal writes it. */
   by: string

@@ -28,7 +28,7 @@ export interface Replacement {
 
 /** The file with the reporting copy. One process has it open. */
 export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
-  /** Undefined if the store is empty, half built, or made for another schema version or house time. */
+  /** Undefined if the store is empty, half built, or made for another schema version or venue time. */
   position(): Promise<Position | undefined>
   /** Empties the store. It has no position until `write` is given one. */
   clear(): Promise<void>

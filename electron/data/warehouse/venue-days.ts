@@ -2,7 +2,7 @@ import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/busi
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, prefixEnd } from '../keyspace'
 
-/** How this house maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
+/** How this venue maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
 export interface VenueDays {
   name: string
   momentOf(at: number): VenueMoment

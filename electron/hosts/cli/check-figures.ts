@@ -3,7 +3,7 @@ import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
 import { beginsAgain, progressLines } from './progress'
 
-/** `cli check-figures`: has the book-keeper recompute a house's reports from its orders. */
+/** `cli check-figures`: has the report check recompute a venue's reports from its orders. */
 export const checkFiguresCommand: Command = {
   usage: '',
   help: `Works the reports out again from the orders alone, with other code, and the Z reports and floats from the orders

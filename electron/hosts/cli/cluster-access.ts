@@ -31,7 +31,7 @@ import { untilDemoLoaded } from './demo-wait'
 const startingMs = 60_000
 
 export interface Access extends Pick<Invocation, 'flags' | 'io'>, Partial<Pick<Invocation, 'signal'>> {
-  /** The command adds data, so it may begin a new data folder. Any other would answer for an empty house. */
+  /** The command adds data, so it may begin a new data folder. Any other would answer for an empty venue. */
   makesFolder?: boolean
   /** The data folder's own cluster, even if it has a saved access to another. */
   isOwn?: boolean

@@ -40,7 +40,7 @@ export async function withDays(connection: Connection, given: Partial<ReportFilt
   return filter
 }
 
-/** The house's business day. In Auckland's morning it is a day ahead of the date in UTC. */
+/** The venue's business day. In Auckland's morning it is a day ahead of the date in UTC. */
 async function today(connection: Connection): Promise<string> {
   const { momentOf } = await venueDays(connection)
   return new Date(momentOf(Date.now()).day * dayMs).toISOString().slice(0, 10)

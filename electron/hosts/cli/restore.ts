@@ -133,7 +133,7 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
       restoredStep({ at: at.toISOString(), takenAt, aside }, { name: basename(path), revision })
     const aside = await withNodeAgent(dataDir, async nodeAgent => {
       if (!nodeAgent) return prepareReplacement(path, { dataDir, binary, revision, at, log, owed })
-      // It must have heard the house's generation, to begin a later one.
+      // It must have heard the venue's generation, to begin a later one.
       await topologyWhen(nodeAgent, hasStarted)
       await restoreAt(nodeAgent, { path: resolve(path), owed: owed() })
       return undefined

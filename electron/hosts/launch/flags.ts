@@ -12,7 +12,7 @@ export { FlagFailure }
 /** What the person who starts the application may choose. */
 export interface Flags {
   headless: boolean
-  /** The pages are the audience's window, on the full screen. */
+  /** The pages are the kiosk, on the full screen. */
   window: boolean
   dataDir: string
   /** The browser host's port. 0 reuses the last port, or picks a free one. */

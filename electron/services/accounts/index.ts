@@ -5,7 +5,7 @@ import { type AccountsOptions, createAccounts } from './service'
 
 export type { Accounts } from './service'
 
-/** It has no routes: customers reach it through the audience's window and the API. */
+/** It has no routes: customers reach it through the kiosk and the API. */
 export const accountsCapability = capability({
   start(terminal: Terminal & AccountsOptions & { mail: Mail }) {
     terminal.mail.addWriter(codeWriter(terminal))

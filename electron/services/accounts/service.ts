@@ -23,9 +23,9 @@ export interface AccountsOptions extends Uses<'connection' | 'replica' | 'clock'
 
 /** What visitors do with their own address and password. The caller has checked that `username` is signed in. */
 export interface Accounts {
-  /** Whether the house has a mail server, and no till that would not know an unconfirmed account. */
+  /** Whether the venue has a mail server, and no till that would not know an unconfirmed account. */
   sendsCodes(): boolean
-  /** Where the house sends codes, the account is unconfirmed and gets one. @throws as `customers.register` */
+  /** Where the venue sends codes, the account is unconfirmed and gets one. @throws as `customers.register` */
   register(by: Actor, visitor: NewCustomer & { email: string; password: string }): Promise<Profile>
   /**
    * The first code for another address than the account's needs its password.
@@ -117,7 +117,7 @@ export function createAccounts(options: AccountsOptions): Accounts {
       const asked = await addressAsked(username, email)
       if (asked.isNew && (password !== undefined || !(await codes.wasSent(asked)))) {
         await requirePassword(username, password ?? '')
-        // One account must not have the house write to stranger after stranger.
+        // One account must not have the venue write to stranger after stranger.
         newAddresses.check(username)
         newAddresses.failed(username)
       }

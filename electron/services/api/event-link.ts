@@ -2,7 +2,7 @@ import type { ServerState } from '#shared/api/server-contract'
 import { eventPath } from '#shared/audience/links'
 import { publicLink, type ReplicaState } from '../../data/replica'
 
-/** The link that staff pass on to guests. Undefined if this till knows no address of the audience's window. */
+/** The link that staff pass on to guests. Undefined if this till knows no address of the kiosk. */
 export function eventLink(
   state: ReplicaState,
   { settings, addresses }: ServerState,

@@ -17,7 +17,7 @@ export interface Entry extends Pick<Order, 'orderId' | 'number' | 'buyer' | 'sta
 }
 
 interface Indexed {
-  /** Revisions can be compared only within one era. A restore begins a new one. */
+  /** Revisions can be compared only within one restore epoch. A restore begins a new one. */
   era: string
   /** The entries have every change up to this revision, and perhaps later ones. */
   revision: number

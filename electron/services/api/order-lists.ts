@@ -24,7 +24,7 @@ export function readPosition(after: string, form: RegExp): string[] {
   })
 }
 
-/** The first rows after a place. It keeps only those, so that a page does not sort all orders of the house. */
+/** The first rows after a place. It keeps only those, so that a page does not sort all orders of the venue. */
 function firstAfter(entries: Entry[], placeOf: (entry: Entry) => Place, after: Place, count: number) {
   const rows: { entry: Entry; place: Place }[] = []
   const trim = () => rows.sort((a, b) => compare(a.place, b.place)).splice(count + 1)

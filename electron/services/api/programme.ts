@@ -39,7 +39,7 @@ export function publishedInventory({ inventories }: ReplicaState, eventId: strin
 }
 
 /**
- * Whether an event is on at some time of a period. A bound is an instant, or a whole day on the house's clock.
+ * Whether an event is on at some time of a period. A bound is an instant, or a whole day on the venue's clock.
  * @throws Refusal `BAD_REQUEST` if the period ends before it begins
  */
 function during({ from, until }: Pick<Asked<'listEvents'>, 'from' | 'until'>, timeZone: string) {

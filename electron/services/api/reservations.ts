@@ -5,7 +5,7 @@ import { readEach } from '../../cluster/etcd/read-keys'
 import type { Uses } from '../../terminal/uses'
 import { orderIn } from '../orders'
 
-/** Once the counter has taken a deposit or written an invoice, a reservation is the house's. */
+/** Once the counter has taken a deposit or written an invoice, a reservation is the venue's. */
 const isUnpaid = (order: Order) =>
   order.status === 'reserved' && !order.invoice && depositedMinor(order) === 0
 

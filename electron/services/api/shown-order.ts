@@ -37,7 +37,7 @@ export async function shownOrder(
     ...order,
     at: order.settledAt ?? order.startedAt,
     reservedUntil: runsOutAt(order),
-    // The id would tell a shop whether the house knew the guest, and under which name.
+    // The id would tell a shop whether the venue knew the guest, and under which name.
     customerId: sells && order.isForGuest ? undefined : order.buyer,
     collectCode: sells ? collectCode(reader, order) : undefined,
     dueMinor: stateOf(order).owes ? restMinor(order) : 0,

@@ -7,7 +7,7 @@ import type { AudienceParts } from './parts'
 
 export { handOut, wasHandedOut } from './pickups'
 
-/** What the staff have to do with the audience's window. */
+/** What the staff have to do with the kiosk. */
 export const leftOrdersCapability = capability({
   alsoIn: ['training'],
   start(terminal: Terminal & { selling: Selling }) {

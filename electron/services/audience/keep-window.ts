@@ -6,8 +6,8 @@ import type { AudienceParts } from './parts'
 import type { Audience } from './service'
 
 /**
- * Loads the audience's window when its first page asks. The sales that an earlier run left half done there are ended
- * at once, and its reservations expire on time, with or without a page.
+ * Loads the kiosk when its first page asks. The sales that an earlier run left half done there are ended at once, and its
+ * reservations expire on time, with or without a page.
  */
 export function keepWindow(till: Omit<AudienceParts, 'pauses'>): () => Promise<Audience> {
   const { replica, terminalId, clock, signal, log } = till

@@ -14,7 +14,7 @@ import { readOrder } from '../orders'
 import type { DoneStep } from '../selling'
 import { endPickup, handOut } from './pickups'
 
-/** What the staff have to do with the audience's window: its rules, and the orders that it leaves to the counter. */
+/** What the staff have to do with the kiosk: its rules, and the orders that it leaves to the counter. */
 export interface LeftOrders extends Service<'audienceDesk', 'rules' | 'setRules' | 'setCancelling'> {
   left(nothing: unknown, signal: AbortSignal | undefined): AsyncGenerator<{ orders: LeftOrder[] }, void, void>
   /** An order is no longer left to the counter once a cashier has printed it, settled its card or taken it back. */

@@ -13,7 +13,7 @@ const countOf = (wanted: readonly Wanted[], eventId?: string) =>
     .filter(want => eventId === undefined || want.eventId === eventId)
     .reduce((sum, want) => sum + (want.pick === 'slot' ? 1 : want.count), 0)
 
-/** What keeps one guest, and all of them together, from holding the house. Each method throws a Refusal. */
+/** What keeps one guest, and all of them together, from holding the venue. Each method throws a Refusal. */
 export function createLimits(
   parts: Uses<'replica' | 'clock'>,
   visits: ReadonlySet<Visit>,

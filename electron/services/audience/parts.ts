@@ -10,7 +10,7 @@ import type { Settings } from '../settings'
 import type { createSignInPauses, Users } from '../users'
 import type { Waiting } from '../waiting'
 
-/** What the audience's window uses of its till. Whatever it sells, it sells at the unattended terminal. */
+/** What the kiosk uses of its till. Whatever it sells, it sells at the unattended terminal. */
 export interface AudienceParts extends TerminalParts {
   unattended(): Promise<Unattended>
   paper: Pick<Paper, 'look' | 'handOver' | 'printReservation' | 'codedTickets'>

@@ -97,7 +97,7 @@ it('keeps a visit while one of its tabs is open, and only a device’s last four
   expect(await Promise.all([open, ...back].map(held))).toEqual([1, undefined, 1, 1, 1, 1])
 })
 
-it('keeps a reservation for a later day as long as the house says, which older tills cannot be told', async () => {
+it('keeps a reservation for a later day as long as the venue says, which older tills cannot be told', async () => {
   const stored = async () => JSON.parse((await foyer.keys.get(keyspace.config.audience.key()))?.value ?? '')
   await setRules({ placesAtMost: 8 })
   expect(await stored()).toMatchObject({ v: 1 })
@@ -204,7 +204,7 @@ it('shows a reservation’s deposit, and no deadline once it has one', async () 
   ])
 })
 
-it('confirms a reservation by mail, and mails a customer’s own tickets on request, where the house can', async () => {
+it('confirms a reservation by mail, and mails a customer’s own tickets on request, where the venue can', async () => {
   const { staff } = foyer
   const guest = await withTickets(0)
   const { number, orderId } = guest.order

@@ -28,7 +28,7 @@ const readAtOnce = 32
 
 /**
  * Finds the window's reservations, and releases each when its time is over. A counter's stay until their places are
- * needed, but those of guests would pile up and make the house look full.
+ * needed, but those of guests would pile up and make the venue look full.
  */
 export async function keepReservations(parts: AudienceParts, terminal: Unattended): Promise<Reservations> {
   const { connection, replica, clock, log, signal } = parts

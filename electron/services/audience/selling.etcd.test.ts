@@ -157,7 +157,7 @@ it('finds out at the next start that the card was charged, and leaves the order 
   expect((await auditKeyspace(foyer.keys)).kept).toEqual({ EUR: 40_00 })
 })
 
-it('makes an order’s code with a secret of the house, which a restart keeps and the query window hides', async () => {
+it('makes an order’s code with a secret of the venue, which a restart keeps and the query window hides', async () => {
   const home = phone('10.0.0.7')
   const basket = await chosen(home, seats(4))
   const { code, number } = await home.window.reserve(basket)
@@ -231,7 +231,7 @@ it('knows an order by its number and its card, and slows down a guesser of digit
   expect(await screen.window.find({ codes: [code] })).toMatchObject({ number })
 })
 
-it('lets nobody hold the house, and frees what a guest has left behind', async () => {
+it('lets nobody hold the venue, and frees what a guest has left behind', async () => {
   const wanted = { ...usualAudienceRules, placesAtMost: 4, reservedAtMost: 4, reserveForMs: 60_000 }
   await foyer.staff.audienceDesk.setRules({ seen: usualAudienceRules, wanted })
   const [one, twin, second, third] = [

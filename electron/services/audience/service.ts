@@ -20,7 +20,7 @@ export type { Origin } from './visit'
 
 export type Audience = ReturnType<typeof createAudience>
 
-/** The audience's window. Its pages get the methods of their own visit, and nothing else of the till. */
+/** The kiosk. Its pages get the methods of their own visit, and nothing else of the till. */
 export function createAudience(parts: AudienceParts) {
   const { replica, clock } = parts
   const programme = createProgramme(parts)

@@ -15,7 +15,7 @@ import { requireListed } from './programme'
 import { sellerOf } from './seller'
 import type { Visit } from './visit'
 
-/** A customer's own turns on the counter's waiting lists. Offers go by e-mail, so the address must be confirmed. */
+/** A customer's own turns on the counter's waiting lists. Offers go by email, so the address must be confirmed. */
 export function createWaitingList(parts: AudienceParts, visit: Visit) {
   const { connection, replica, clock, accounts, customers, waiting, settings } = parts
   const me = () => customers.profile(customerOf(visit).username)

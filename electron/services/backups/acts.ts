@@ -154,7 +154,7 @@ export function createActs(options: ActsOptions) {
 
     /**
      * Replaces the cluster with a backup. The cluster's old data is kept.
-     * @returns `prepared` for another house's backup. This terminal must never see that house, so the caller starts it
+     * @returns `prepared` for another venue's backup. This terminal must never see that venue, so the caller starts it
      * again, which replaces the cluster.
      */
     async restore(way: Way, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
@@ -162,8 +162,8 @@ export function createActs(options: ActsOptions) {
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
       const isForeign = isAnotherVenue(checked.house, marksIn(replica))
-      // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept.
-      // The other house does not know this one's folder, and a house without staff has nothing to go back to.
+      // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept. The
+      // other venue does not know this one's folder, and a venue without staff has nothing to go back to.
       if (by !== undefined)
         await save(
           isForeign ? { ...way, folder: join(dataDir, 'backups'), mountPoint: undefined } : way,

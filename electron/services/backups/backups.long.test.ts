@@ -37,7 +37,7 @@ beforeEach(async () => {
   keys = connect({ endpoints, namespace, seed: 'test', log })
   await openSmallVenue(keys)
   chief = createRouterClient(north.router, { context: north.openPage() })
-  // The house stays below level 5, where only the journals of sales bring anything back.
+  // The venue stays below level 5, where only the journals of sales bring anything back.
   await enrolOlderTill(keys, 'T00')
   await expect.poll(async () => (await chief.system.welcome()).isSwitchedOn).toBe(false)
   await chief.session.setUp({ operationId: newId(), username: 'chief', name: 'Chief', password })

@@ -11,12 +11,12 @@ import { writeWhole } from '../../platform/files/write-whole'
 import { mkdir, readFile, rm } from '../../platform/os/file-system'
 
 /**
- * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db`: when, in UTC, by which till, and of which house. Several tills may
+ * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db`: when, in UTC, by which till, and of which venue. Several tills may
  * share a folder; each removes only its own backups.
  */
 const namePattern = /^box-office-(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\d)-([\w.-]+)@([\w.-]+)\.db$/
 
-/** A till of a house. */
+/** A till of a venue. */
 export interface Taker {
   terminalId: string
   ownerId: string

@@ -32,7 +32,7 @@ export const backupsCapability = capability({
       health,
       startAgain,
       venue: terminal.welcome,
-      // The backups of a computer's own nodes lie together, so that the way back from another house is in the list.
+      // The backups of a computer's own nodes lie together, so that the way back from another venue is in the list.
       defaultFolder: join(home.nodes ? dataDir : terminal.ownDir, 'backups'),
       binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),
     })

@@ -9,7 +9,7 @@ const key = setting.key()
 export const lastVerified = (backup: Parameters<typeof setting.encode>[0]): Op =>
   put(key, setting.encode(backup))
 
-/** @param own the folder's backups of this house, the newest first */
+/** @param own the folder's backups of this venue, the newest first */
 export function lastVerifiedIn(folder: string, own: readonly Backup[]) {
   const last = own.find(({ found }) => found?.violations === 0)
   if (!last?.found) return undefined

@@ -7,12 +7,12 @@ import { type Replica, settingOf } from '../../data/replica'
 
 const setting = keyspace.config.backupOwner
 
-/** The house's id according to the replica; undefined before the cluster's first backup. */
+/** The venue's id according to the replica; undefined before the cluster's first backup. */
 export function knownOwnerId({ state }: Replica): string | undefined {
   return settingOf(state, 'backupOwner')?.ownerId
 }
 
-/** The house's id, generated on first use. @throws ClusterFailure */
+/** The venue's id, generated on first use. @throws ClusterFailure */
 export async function ownerIdOf(connection: Connection, replica: Replica): Promise<string> {
   // A cluster that cannot write any more is backed up all the same.
   const known = knownOwnerId(replica)
@@ -27,8 +27,8 @@ export async function ownerIdOf(connection: Connection, replica: Replica): Promi
 const writing = (ownerId: string): Op => put(setting.key(), setting.encode({ ownerId }))
 
 /**
- * The write that keeps the house's id after a restore, since the backup may predate the id. Another house's backup
- * keeps its own id.
+ * The write that keeps the venue's id after a restore, since the backup may predate the id. Another venue's backup keeps
+ * its own id.
  */
 export function ownerStays(replica: Replica, backup: BackupFile): Op[] {
   const ownerId = knownOwnerId(replica)

@@ -37,7 +37,7 @@ export interface Rescue extends Restorer {
   nodes(): Promise<NodeCopy[]>
   /** Rebuilds all nodes from the whole node with the most data. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   rebuild(): Promise<void>
-  /** Begins an empty house; the old one is put aside. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
+  /** Begins an empty venue; the old one is put aside. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   beginAnew(): Promise<void>
   /** Checks that no rescue is running. @throws Refusal `CLUSTER_BUSY` */
   leave(): void
@@ -56,9 +56,9 @@ export interface RescueOptions {
   dataDir: string
   /** The subfolder that the till's access names. */
   folder?: string | undefined
-  /** Where the house's computers are the cluster, the keeper restores at once. */
+  /** Where the venue's computers are the cluster, the node agent restores at once. */
   nodeAgent?(): NodeAgent | undefined
-  /** Called when the next start would run the restored house on this computer's own nodes. */
+  /** Called when the next start would run the restored venue on this computer's own nodes. */
   onPrepared?(): Promise<unknown>
   defaultFolder: string
   namespace: string

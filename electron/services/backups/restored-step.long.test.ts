@@ -71,7 +71,7 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const tried = mailWrites(undefined, { ...message, mailId: newId(), state: 'waiting', tries: 1 })
   await keys.txn({ compare: [], success: tried })
   await doubtRestored({ connection: keys, clock: systemClock })
-  // Back up before anything is on sale, so that nothing else in the backup identifies the house.
+  // Back up before anything is on sale, so that nothing else in the backup identifies the venue.
   await acts.backUp(way, () => 0)
   const [backup] = await listBackups(folder)
   if (!backup) throw new Error('there is a backup')

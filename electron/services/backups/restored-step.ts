@@ -10,7 +10,7 @@ import type { AuditLog } from '../../terminal/audit-log'
 
 const setting = keyspace.config.restored
 
-/** Which till this computer is shows only in the restored house. Without `by`, that till stands for the person. */
+/** Which till this computer is shows only in the restored venue. Without `by`, that till stands for the person. */
 const owedRecord = restoredCluster.partial({ terminalId: true, by: true })
 
 /** The step that records a restore. It waits in the data folder until it is written to the cluster. */

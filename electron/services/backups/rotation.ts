@@ -5,7 +5,7 @@
 const kept = { last: 24, days: 14, weeks: 8 }
 
 const hourMs = 60 * 60_000
-/** How far back the kept backups of a house reach that takes them every week. */
+/** How far back the kept backups of a venue reach that takes them every week. */
 export const keptForMs = kept.weeks * 7 * 24 * hourMs
 /** No backup this soon after the start: the cashier wants to sell. */
 const openedMs = 15 * 60_000

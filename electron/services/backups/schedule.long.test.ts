@@ -101,7 +101,7 @@ function pass(minutes: number): void {
   look()
 }
 
-it('removes at its start the copy of the house that a killed check has left', async () => {
+it('removes at its start the copy of the venue that a killed check has left', async () => {
   const deadPid = execFileSync(process.execPath, ['-p', 'process.pid'], { encoding: 'utf8' }).trim()
   const left = mkdtempSync(join(tmpdir(), `ticketcd-backup-${deadPid}-`))
   await start()
@@ -216,7 +216,7 @@ it('tries out what it took of a cluster that has users', async () => {
   await expect(bySomebodyElse).rejects.toMatchObject({ reason: 'not-root' })
 }, 60_000)
 
-it('leaves alone what another house keeps in the same folder, also by a till of the same name', async () => {
+it('leaves alone what another venue keeps in the same folder, also by a till of the same name', async () => {
   await start()
   const folder = join(home, 'shared')
   await backups.keepIn(folder)
@@ -228,7 +228,7 @@ it('leaves alone what another house keeps in the same folder, also by a till of 
   }
   keep('@theirs')
   writeFileSync(join(folder, 'box-office-2026-11-20T17-59-00-T01@theirs.db.part'), '')
-  // Nor is it taken for a backup of this house.
+  // Nor is it taken for a backup of this venue.
   writeFileSync(join(folder, 'box-office-2026-11-20T17-59-00-T01@theirs.db'), '')
   await backups.keepIn(folder)
   expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')

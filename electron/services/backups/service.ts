@@ -47,7 +47,7 @@ export interface Backups extends Told<BackupsState>, LostSales, Service<'backups
   readonly recovering: BackgroundJob
   /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
-  /** @param by undefined in a house without staff. @throws Refusal `NOT_OWN_CLUSTER` */
+  /** @param by undefined in a venue without staff. @throws Refusal `NOT_OWN_CLUSTER` */
   restorerFor(by: string | undefined): Restorer
   progressOf(restoreId: string): RestoreProgress
   /** Sets the backup folder; undefined selects the default. */
@@ -203,7 +203,7 @@ export function createBackups(
   })
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
-    // A command may have told the keeper to take over.
+    // A command may have told the node agent to take over.
     if (touched.anew && home.nodeAgent) finishRestore()
   })
   const stopWatching = health.onChange(() => {
@@ -271,7 +271,7 @@ export function createBackups(
     })
   if (home.nodes || home.nodeAgent) finishRestore()
   look().catch(fail)
-  // A check that a power cut ended has left a copy of the house. The next check tries again.
+  // A check that a power cut ended has left a copy of the venue. The next check tries again.
   removeLeftCopies().catch(() => {})
 
   const find = (name: string): Backup => {

@@ -122,7 +122,7 @@ describe('another date', () => {
     expect(lines.map(line => line.seatKind)).toEqual(order.lines.map(line => line.seatKind))
   })
 
-  it('is offered, on the order and in the e-mail, only if the production has one', async () => {
+  it('is offered, on the order and in the email, only if the production has one', async () => {
     const order = await sold('cash', [0])
     await cancelled()
     const { name, start } = await readEvent(till, eventId)

@@ -30,7 +30,7 @@ import { type Parts, readEvent } from './parts'
 /** A search is repeated after this time, because a recovery may have brought orders back. */
 const searchLastsMs = 10 * 60_000
 
-/** By order, when the e-mail about an event's cancellation or new date goes out. `Infinity` where it may never. */
+/** By order, when the email about an event's cancellation or new date goes out. `Infinity` where it may never. */
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
 
 export function createConcerned(
@@ -106,7 +106,7 @@ export function createConcerned(
   }
 }
 
-/** Those whom a door had let in on the night that was called off. They have heard of it in the house. */
+/** Those whom a door had let in on the night that was called off. They have heard of it in the venue. */
 async function orderIdsPresent({ connection }: Parts, event: Event): Promise<Set<string>> {
   const night = event.cancellation ? event.start : event.postponement && event.rescheduled?.from
   if (!night) return new Set()

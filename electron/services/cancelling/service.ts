@@ -13,7 +13,7 @@ import { otherDates, rebook } from './rebooking'
 export type AfterRebooking = (by: Approved, made: { orderId: string; earlierId: string }) => Promise<void>
 
 export interface Cancelling extends Service<'cancelling', ProcedureName<'cancelling'>, Approved> {
-  /** Lets the telephone list know whom an e-mail reaches in time. */
+  /** Lets the telephone list know whom an email reaches in time. */
   askForMailTimes(ask: MailTimes): void
   onRebooked(listener: AfterRebooking): void
 }

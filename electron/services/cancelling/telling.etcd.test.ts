@@ -26,7 +26,7 @@ async function postpone(reason?: string) {
   await till.cancelling.postpone(till.seller, { eventId, seenStart, start, reason })
 }
 
-it('gives the guests the reason of the latest news in its own e-mail', async () => {
+it('gives the guests the reason of the latest news in its own email', async () => {
   async function secondParagraph() {
     await till.caughtUp()
     const { name, start, cancellation, rescheduled } = await readEvent(till, eventId)

@@ -39,7 +39,7 @@ describe('tasks with the cluster', () => {
     await trail.has(open, 'cluster-drill', { node: leader, outcome: 'done', pauseMs })
   })
 
-  it('lets one admin at a time at it in the whole house, and tells the other who it is', async () => {
+  it('lets one admin at a time at it in the whole venue, and tells the other who it is', async () => {
     await using cluster = await startCluster({ nodes: 1 })
     using open = openPanel(cluster)
     using other = openPanel(cluster, 'T02', open.connection.namespace)

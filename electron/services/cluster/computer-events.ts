@@ -21,7 +21,7 @@ function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): Trouble
   return node === 'lost' || node === 'failing' ? 'node-failed' : undefined
 }
 
-/** Writes down what changed from one look at the house's computers to the next. */
+/** Writes down what changed from one look at the venue's computers to the next. */
 export class ComputerChanges {
   #known = new Map<string, Known>()
 

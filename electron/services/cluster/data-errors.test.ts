@@ -20,6 +20,6 @@ it('ends with a later check that finds nothing, or with a restore', () => {
   expect(dataErrorsIn(integrityCheck, { ...kept(), restored })).toBeUndefined()
 })
 
-it('does not end with a backup that was not checked, or is another house’s', () => {
+it('does not end with a backup that was not checked, or is another venue’s', () => {
   expect(dataErrorsIn(integrityCheck, kept(backup(14), backup(13, 0, 'theirs')))).toMatchObject({ count: 3 })
 })

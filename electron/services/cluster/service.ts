@@ -40,7 +40,7 @@ export interface ClusterPanelOptions
   closedTill(): string | undefined
   /** Whether selling waits for the changes that the cluster has forgotten. */
   recovering?: Told<boolean>
-  /** The house's last restore or take-over: when, at which computer, and by whom. */
+  /** The venue's last restore or take-over: when, at which computer, and by whom. */
   lastRestore?(): (Pick<Happened, 'is' | 'node' | 'by'> & { at: string }) | undefined
   backups(): {
     task?: Pick<BackupTask, 'step'> | undefined

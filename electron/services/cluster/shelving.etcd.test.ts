@@ -40,7 +40,7 @@ async function shelveAt(till: TestTerminal): Promise<void> {
   await till.caughtUp()
 }
 
-/** The small house, in which two seats and three standing places were sold. Its event was a year ago, and is shelved. */
+/** The small venue, in which two seats and three standing places were sold. Its event was a year ago, and is shelved. */
 async function pastInventory(more: (till: TestTerminal) => Promise<unknown> = async () => {}) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
@@ -166,7 +166,7 @@ describe('an event that is long over', () => {
   })
 })
 
-it('shelves what is over when a house that was closed for a year starts again', async () => {
+it('shelves what is over when a venue that was closed for a year starts again', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallVenue(cluster.connection(namespace))

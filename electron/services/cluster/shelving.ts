@@ -54,7 +54,7 @@ function shelvedEvents({ inventories }: ReplicaState, shelf: Shelf | undefined, 
 
 /**
  * Brings `config:shelf` up to date, if that changes what a start reads. Any till may, and one succeeds. A till of 0.10.0
- * would not keep the shelf right, so a house with one has none.
+ * would not keep the shelf right, so a venue with one has none.
  * @returns false if it must be tried again, because the replica was behind
  */
 export async function shelve(

@@ -33,7 +33,7 @@ export interface Tasks {
   clearLeftovers(): Promise<void>
 }
 
-/** Runs cluster tasks, one at a time in the whole house, and records each in the audit trail. */
+/** Runs cluster tasks, one at a time in the whole venue, and records each in the audit trail. */
 export function createTasks(options: TaskOptions): Tasks {
   const { clock, log, terminalId } = options
   let callOff = () => {}

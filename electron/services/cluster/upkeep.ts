@@ -91,7 +91,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
         const enlarge = enlargeQuota(options)
         let after: typeof before | undefined
         let notRaised: NotRaised | undefined
-        // A stopped house must not wait minutes for the other works, if a restart of some seconds is enough.
+        // A stopped venue must not wait minutes for the other works, if a restart of some seconds is enough.
         if (saysFull(health.nodes) && hasRoom(before) === false)
           try {
             after = await spaceAfter(enlarge)

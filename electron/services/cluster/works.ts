@@ -12,7 +12,7 @@ import type { Work, WorkOptions } from './work'
 export async function workOf(task: ClusterTask, options: WorkOptions): Promise<Work> {
   if (isUpkeep(task)) return upkeep(task, options)
   const { runBy } = options.home
-  // The inviting till, or the keepers, have the list of these nodes.
+  // The inviting till, or the node agents, have the list of these nodes.
   if (runBy === 'inviting-till' || runBy === 'computers') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
   switch (task.task) {
     case 'add-member':

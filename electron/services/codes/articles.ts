@@ -6,7 +6,7 @@ import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../data/keyspace'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 
-/** The house's list of articles. An order keeps what it was sold at, so a change alters no sale. */
+/** The venue's list of articles. An order keeps what it was sold at, so a change alters no sale. */
 export function createArticles(options: EditOptions): Service<'codes', 'setArticle' | 'removeArticle'> {
   const kind = keyspace.config.articles
   const list = { kind, key: kind.key() }

@@ -7,13 +7,13 @@ import { storedCode } from './stored-code'
 
 export interface RecogniseOptions {
   connection: Connection
-  /** Whether a text is a ticket's code, exactly as one of the house's terminals signed it. */
+  /** Whether a text is a ticket's code, exactly as one of the venue's terminals signed it. */
   isSigned(text: string): boolean
   /** Whether a restore has locked a code. The cluster may lack its card. */
   isLocked?(kind: 'gift' | 'voucher', code: string): boolean
 }
 
-/** The first reading of a scan that is a ticket, a gift card or a voucher of this house. */
+/** The first reading of a scan that is a ticket, a gift card or a voucher of this venue. */
 export async function recognise(
   { connection, isSigned, isLocked }: RecogniseOptions,
   readings: readonly string[],

@@ -18,7 +18,7 @@ import { addressNear, type Invitations } from '../tills'
 
 const drillsWithinMs = 60_000
 
-/** Passes an admin's decisions on to the keeper, and records them in the audit trail. */
+/** Passes an admin's decisions on to the node agent, and records them in the audit trail. */
 export function createComputers(
   terminal: Terminal & { invitations: Invitations },
   home: Home,

@@ -6,7 +6,7 @@ import type { ReplicaState } from '../../data/replica'
 
 export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
 
-/** What a till knows about its house without a keeper. */
+/** What a till knows about its venue without a node agent. */
 export interface Whereabouts {
   runBy: RunBy
   canSell: boolean
@@ -21,20 +21,20 @@ export interface Whereabouts {
   addressNear?(other: string | undefined): string
 }
 
-/** @param shared what this computer's keeper says, if it has one */
+/** @param shared what this computer's node agent says, if it has one */
 export function topologyOf(
   shared: Topology | undefined,
   tills: Tills | undefined,
   at: Whereabouts,
 ): Topology {
   if (shared) {
-    // A till of this release that the keeper does not list was shut out, and its sign of life is about to end.
+    // A till of this release that the node agent does not list was shut out, and its sign of life is about to end.
     const isApart = ({ id, isOn }: VenueComputer) =>
       isOn &&
       (tills?.presences.get(id)?.level ?? 0) < formatVersions.changes &&
       !shared.computers.some(({ till }) => till === id)
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
-    // The keeper knows only where it has heard the others.
+    // The node agent knows only where it has heard the others.
     const address = at.addressNear?.(shared.computers.find(other => other.address)?.address)
     const kept = shared.computers.map(own => (own.isThis ? { ...own, address } : own))
     return {
@@ -66,7 +66,7 @@ function tillsOf(
   at: Whereabouts,
   first: string | undefined,
 ): VenueComputer[] {
-  // A till without a journal was given up, or is only a part of the demonstration's past.
+  // A till without a journal was given up, or is only a part of the demo's past.
   const counters = [...terminals.values()].filter(
     ({ terminalId, hostedBy, comparedWith }) => !hostedBy && (comparedWith || presences.has(terminalId)),
   )

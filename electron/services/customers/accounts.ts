@@ -37,7 +37,7 @@ export interface Accounts extends Service<'customers', 'create'> {
     customer: NewCustomer & { email: string; password: string; presenter?: string; isUnconfirmed?: boolean },
   ): Promise<Profile>
   /**
-   * @param login an e-mail address, or a username
+   * @param login an email address, or a username
    * @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED`, `ACCOUNT_MERGED`
    */
   checkPassword(login: string, password: string): Promise<Profile>

@@ -7,7 +7,7 @@ import { buyerOf, personOf, recordOf } from './records'
 
 export const addressKey = (email: string) => keyspace.email.key(email.toLowerCase())
 
-/** The username of the record that has this e-mail address. */
+/** The username of the record that has this email address. */
 export async function ownerOf({ connection, directory }: Parts, email: string): Promise<string | undefined> {
   const kv = await connection.get(addressKey(email))
   // Generated customers have no `email:` key.

@@ -157,7 +157,7 @@ it('keeps both of two edits to different fields, and refuses the second edit of 
   expect(await customers.profile(username)).toMatchObject({ notes: 'Aisle', accessNeeds: 'Hearing loop' })
 })
 
-it('frees an e-mail address that was changed, and tells a guest nothing about its new owner', async () => {
+it('frees an email address that was changed, and tells a guest nothing about its new owner', async () => {
   const username = await newCustomerAt(till, { name: 'Zoë Quist', email: 'old@example.org' })
   await customers.change(by, { username, wanted: { email: 'new@example.org' } })
   const register = (email: string) =>

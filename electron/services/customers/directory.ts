@@ -32,7 +32,7 @@ export interface Directory {
   /** Resolves when all customers have been read. */
   readonly ready: Promise<void>
   readonly size: number
-  /** The customers whose name, e-mail, telephone number or username fits what was typed. */
+  /** The customers whose name, email, telephone number or username fits what was typed. */
   find(text: string, limit: number): BuyerName[]
   /** As `find`, but an empty text fits everybody. `total` counts those beyond the limit, too. */
   list(text: string, limit: number): { customers: BuyerName[]; total: number }

@@ -210,7 +210,7 @@ it('keeps an invoice’s address until the day that the erasure names, out of th
   expect(await stored()).not.toMatch(/Quayside|Quist|kept-invoice/)
 })
 
-it('lets names go by themselves only by the house’s rule, once, and never with an open order or a ticket to come', async () => {
+it('lets names go by themselves only by the venue’s rule, once, and never with an open order or a ticket to come', async () => {
   const south = await venue.start('T02')
   const names = ['Never came', 'Has a ticket', 'Has reserved', 'Owes an invoice', 'Organises']
   const [, ticket = '', reserved = '', invoiced = '', promoter = ''] = await Promise.all(

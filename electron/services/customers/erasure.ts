@@ -150,7 +150,7 @@ export async function eraseAsRead(
     ],
     entry: entryAbout(heir, { username: actor }, { action: 'customer-erased', detail: { why } }),
   })
-  // etcd remembers the names of the keys that its newest revision deleted, and one of them is the e-mail address.
+  // etcd remembers the names of the keys that its newest revision deleted, and one of them is the email address.
   if (succeeded) await connection.txn({ compare: [], success: [erasedMark(erasedAt)] })
   return succeeded
 }

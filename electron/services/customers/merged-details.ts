@@ -2,7 +2,7 @@ import type { User } from '../../data/keyspace'
 
 type Consent = NonNullable<User['consents']>[string]
 
-/** The e-mail address is not among them: it belongs to one record, and `withEmail` finds it on the double. */
+/** The email address is not among them: it belongs to one record, and `withEmail` finds it on the double. */
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 
 /** The later answer counts. Of two at the same moment, the no does. */
@@ -62,7 +62,7 @@ export function noPassedDown({ consents, gave }: User, purpose: string, no: Cons
   return { consents: { ...consents, [purpose]: no }, gave: gave && { ...gave, replaced } }
 }
 
-/** A customer with their own e-mail address, or else that of the first double who has one. */
+/** A customer with their own email address, or else that of the first double who has one. */
 export function withEmail<Person extends Pick<User, 'email'>>(
   kept: Person,
   doubles: readonly Pick<User, 'email'>[],

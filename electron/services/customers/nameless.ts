@@ -16,7 +16,7 @@ export interface Moment {
   retention: Retention
 }
 
-/** Whether the house still needs to reach the customer about money. */
+/** Whether the venue still needs to reach the customer about money. */
 export const isOpen = (order: Order): boolean =>
   stateOf(order).owes || openCard(order) !== undefined || dueBackMinor(order) > 0
 

@@ -28,7 +28,7 @@ import {
 export interface Profiles extends Service<'customerRecords', 'read' | 'change' | 'setConsent'> {
   /** It has the staff's `notes`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
   profile(username: string): Promise<Profile>
-  /** Makes a customer the organiser of a presenter, or with `undefined` an ordinary customer again. */
+  /** Makes a customer the promoter of a presenter, or with `undefined` an ordinary customer again. */
   setPresenter(by: Actor, request: { username: string; presenter: string | undefined }): Promise<Profile>
 }
 

@@ -129,7 +129,7 @@ export function createProvenAddresses(parts: Parts): ProvenAddresses {
         const at = await recordsAt(email)
         requireOwnAddress(at)
         const kept = found(at.owner ?? at.registrant, 'customer', '')
-        // The house would otherwise ring a stranger about her tickets.
+        // The venue would otherwise ring a stranger about her tickets.
         const typed = kept.user.unconfirmed && { phone: undefined }
         return unite(email, at, kept, { passwordHash, ...typed, ...(name && { name }) })
       })

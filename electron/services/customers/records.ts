@@ -71,7 +71,7 @@ export async function withDoubles(connection: Connection, record: PersonRecord):
   return all
 }
 
-/** A customer, with a double's e-mail address if they have none themselves. */
+/** A customer, with a double's email address if they have none themselves. */
 export async function reachable(connection: Connection, record: PersonRecord): Promise<User> {
   const all = record.user.email ? [] : await withDoubles(connection, record)
   return withEmail(

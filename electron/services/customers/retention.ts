@@ -177,6 +177,6 @@ export function createRetention(parts: Parts): Retaining {
   }
 }
 
-/** A double goes with its customer, and an organiser does business with the house without buying. */
+/** A double goes with its customer, and a promoter does business with the venue without buying. */
 const isOrdinary = ({ erasedAt, mergedInto, presenter }: PersonRecord['user']) =>
   (erasedAt ?? mergedInto ?? presenter) === undefined

@@ -27,7 +27,7 @@ export interface Customers
     Retaining,
     Service<'customerRecords', 'list' | 'consenting'>,
     Service<'customers', 'likelyDoubles'> {
-  /** By the beginnings of the words of name, e-mail, telephone number or username. */
+  /** By the beginnings of the words of name, email, telephone number or username. */
   find(text: string, limit: number): Promise<BuyerName[]>
   /** The people behind usernames. Those who are erased or unknown are left out. */
   named(usernames: Iterable<string>): Promise<Map<string, BuyerName>>

@@ -4,7 +4,7 @@ import type { Wanted } from '#shared/selling/contract'
 import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf } from '../../data/replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
-/** She leaves a tenth of each house, and at least this many places, to the person at the counter. */
+/** She leaves a tenth of each venue, and at least this many places, to the person at the counter. */
 const leftAtLeast = 20
 /** She also leaves this many places of each ticket type. */
 const leftOfType = 10

@@ -7,7 +7,7 @@ import { raiseFor } from '../../terminal/raise-format-version'
 import type { StatusBoard } from '../../terminal/status'
 import type { TerminalParts } from '../../terminal/uses'
 
-/** A fixed seed makes the demonstration house the same everywhere, except for its dates. */
+/** A fixed seed makes the demo venue the same everywhere, except for its dates. */
 const seed = 1
 
 /**
@@ -23,13 +23,13 @@ export async function fillWithDemo(terminal: TerminalParts, status: StatusBoard)
   if (loaded.outcome === 'not-empty') throw new Refusal('ALREADY_SET_UP', {})
   const marked = await connection.get(keyspace.config.demo.key())
   if (marked) await replica.reached(marked.modRevision)
-  // Like every new house, it starts at this release's level.
+  // Like every new venue, it starts at this release's level.
   await raiseFor(terminal, demoAdmin, releaseFormatVersion)
   await keepLaterReservations(terminal)
   return loaded.outcome === 'loaded' ? loaded.users : 0
 }
 
-/** This rule needs the raised level, so it cannot come with the rest of the house. */
+/** This rule needs the raised level, so it cannot come with the rest of the venue. */
 async function keepLaterReservations({ connection, replica }: TerminalParts) {
   if (venueFormatVersion(replica.state) < formatVersions.changes) return
   const { audience } = keyspace.config

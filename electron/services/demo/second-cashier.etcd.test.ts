@@ -12,7 +12,7 @@ import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { createSecondCashier } from './second-cashier'
 import type { Pace } from './work'
 
-/** With its twenty seats the house has 50 places, of which she must leave 20. */
+/** With its twenty seats the venue has 50 places, of which she must leave 20. */
 const venue = venueForEachTest({ floor: 30 })
 const nora = { username: 'nora' }
 const quick = { decidingMs: 0, betweenMs: 0, customers: 200 }
@@ -38,7 +38,7 @@ async function atSecondTill() {
 const closings = async () => (await venue.all(keyspace.closing.prefix())).map(keyspace.closing.read)
 const eventually = <T>(look: () => T) => expect.poll(look, { timeout: 60_000 })
 
-it('is refused in a real house, and writes nothing there', async () => {
+it('is refused in a real venue, and writes nothing there', async () => {
   const cashier = (await atSecondTill()).start(quick)
   const before = await venue.all('')
   await expect(cashier.turn(nora, { isOn: true })).rejects.toMatchObject({ code: 'DEMONSTRATION_ONLY' })

@@ -13,7 +13,7 @@ import { type Pace, usualPace, work } from './work'
 
 export type { Desk } from './desk'
 
-/** The demonstration's second cashier. She is off at each start. */
+/** The demo's second cashier. She is off at each start. */
 export interface SecondCashier extends Service<'secondCashier', 'turn'> {
   /** Her state. She prefers `eventInView` until `left` aborts. @throws Refusal `DEMONSTRATION_ONLY` */
   watch(eventInView: string | undefined, left: AbortSignal | undefined): Told<SecondCashierState>

@@ -10,7 +10,7 @@ import { cashier, type Desk } from './desk'
 /** Far from the trays that the counter suggests to a person. */
 const firstTray = 9
 
-/** Her open shifts in this till's process. Another till of the demonstration may have her at work too. */
+/** Her open shifts in this till's process. Another till of the demo may have her at work too. */
 export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>): Shift[] {
   const isHere = ({ stints }: Shift) =>
     hostOf(state, stints[0]?.terminalId ?? '') === hostOf(state, terminalId)

@@ -11,7 +11,7 @@ import { clockSlackMs, type DoorList } from './list'
 /** One person at the door, and what the list says of their ticket. */
 export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdrawn'> {
   orderId?: string | undefined
-  /** Absent if what they showed is no ticket of this house. */
+  /** Absent if what they showed is no ticket of this venue. */
   holds?: { eventId: string; ticketId: string; paper?: Paper }
   ticket?: ListedTicket | undefined
   flaw?: DoorResult | undefined
@@ -19,7 +19,7 @@ export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdra
   companions?: readonly ListedTicket[] | undefined
   /** What they showed, if the list does not know it. It may be the old barcode of an order that the list lacks. */
   unknown?: readonly string[]
-  /** Stands for a code that is not the house's own, whether the list knows it or not. */
+  /** Stands for a code that is not the venue's own, whether the list knows it or not. */
   codeId?: string
 }
 

@@ -169,7 +169,7 @@ it('hands its scans in again to a cluster that has forgotten them', async () => 
   await expect.poll(() => door.link.handingIn.look().then(entries)).toHaveLength(1)
 })
 
-it('asks the house’s question once, and lets out and in again only where the event allows it, also by a wrong clock', async () => {
+it('asks the venue’s question once, and lets out and in again only where the event allows it, also by a wrong clock', async () => {
   const code = codeOf(await sellSeats(till, 0), 0)
   const [door, slow] = [await doorAt(), await doorAt({}, { ...systemClock, now: () => Date.now() - hourMs })]
   await rules(door).setQuestion(till.seller, { priceType: 'adult', question: 'Over 18?' })
@@ -185,7 +185,7 @@ it('asks the house’s question once, and lets out and in again only where the e
   expect(exceptions(door)()).toEqual([])
 })
 
-it('records the house’s time at a door whose clock is an hour ahead', async () => {
+it('records the venue’s time at a door whose clock is an hour ahead', async () => {
   const leaseId = await venue.keys.leases.grant(60)
   const beats = [hourMs, 0, 0].map((aheadMs, n) => {
     const terminalId = `T0${n + 1}`

@@ -10,7 +10,7 @@ import type { Door } from './offline-service'
 export { scanForProgram } from './entries'
 export { type Door, type DoorOptions, openDoor } from './offline-service'
 
-/** Connects the door, which is an outpost, with the cluster. */
+/** Connects the door, which is an offline service, with the cluster. */
 export const doorCapability = capability({
   start(terminal: Terminal & { door: Door; orders: Orders; selling: Selling }) {
     const { door, selling, running, log } = terminal

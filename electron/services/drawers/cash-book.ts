@@ -20,8 +20,8 @@ type Moved = Pick<
 >
 
 /**
- * The drawers and ledgers of the house as one step has read them. The step changes this copy, and `carryOut` writes
- * what has changed.
+ * The drawers and ledgers of the venue as one step has read them. The step changes this copy, and `carryOut` writes what
+ * has changed.
  */
 export class CashBook {
   readonly movements: Movement[] = []

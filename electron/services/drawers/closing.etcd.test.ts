@@ -251,7 +251,7 @@ it('books a sale that the cluster had lost into its shift again, at whichever ti
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-lost-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using venue = await startDrawerVenue()
-  // Beside an older till the house keeps no journal of changes, which would bring the sale back by itself.
+  // Beside an older till the venue keeps no journal of changes, which would bring the sale back by itself.
   await enrolOlderTill(venue.keys, 'T00')
   const before = await venue.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)

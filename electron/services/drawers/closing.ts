@@ -126,7 +126,7 @@ export function createClosings(options: DrawerOptions): Closings {
   }
 }
 
-/** The last numbers of the house, of the shift's tills and of the till that closes it. An absent till's are not known. */
+/** The last numbers of the venue, of the shift's tills and of the till that closes it. An absent till's are not known. */
 function lastNumbersOf(
   { series, allSequences, now }: CashBook,
   { stints }: Shift,

@@ -18,7 +18,7 @@ export interface GivenNumbers {
   /** Resolves once these numbers are on disk, or the failure is logged. */
   note(numbers: LastNumbers): Promise<void>
   /**
-   * Moves the house's series past the numbers that the cluster has lost. The audit record explains the gap.
+   * Moves the venue's series past the numbers that the cluster has lost. The audit record explains the gap.
    * @throws ClusterFailure
    */
   skipLost(): Promise<void>

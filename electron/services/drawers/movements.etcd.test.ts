@@ -16,7 +16,7 @@ it('asks before more leaves a drawer than it holds, and books a second try once'
   expect(await venue.figures()).toMatchObject({ expectedMinor: 0 })
 })
 
-it('reverses a movement once, and a spot count tells its difference while the shift goes on', async () => {
+it('reverses a movement once, and a spot check tells its difference while the shift goes on', async () => {
   await using venue = await startGoodsVenue()
   const { cashier, shift } = venue
   const moved = await cashier.drawers.move({ ...milk, shift, operationId: newId(), amountMinor: 45_00 })
@@ -35,7 +35,7 @@ it('reverses a movement once, and a spot count tells its difference while the sh
   })
 })
 
-it('needs a supervisor for a large cash out and a refund, unless the house lets a cashier go on alone', async () => {
+it('needs a supervisor for a large cash out and a refund, unless the venue lets a cashier go on alone', async () => {
   await using venue = await startGoodsVenue()
   const { cashier, manager, shift } = venue
   const order = await sellFor(cashier, 'cash')

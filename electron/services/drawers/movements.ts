@@ -30,7 +30,7 @@ export interface Witnesses {
   check(asking: Actor, username: string, pin: string): Promise<unknown>
 }
 
-/** @throws Refusal unless another supervisor confirms, where the house's rules ask for one or one is named */
+/** @throws Refusal unless another supervisor confirms, where the venue's rules ask for one or one is named */
 export async function requireWitness(
   { replica, witnesses }: Pick<DrawerOptions, 'replica'> & { witnesses: Witnesses },
   by: Actor,

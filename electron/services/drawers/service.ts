@@ -26,7 +26,7 @@ import { asksOwnPaperOf, asksPaperOf, createPaperNumbers } from './paper-numbers
 import { openProvisionalCounts } from './provisional'
 import { createShifts, requireReach } from './shifts'
 
-/** The house's drawers: their shifts, movements, counts and Z reports. */
+/** The venue's drawers: their shifts, movements, counts and Z reports. */
 export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, Staff> {
   readonly state: Told<DrawersState>
   /** What a step on the drawers needs beside the till's parts. Settlements are such steps too. */

@@ -31,7 +31,7 @@ interface SettlementOptions extends DrawerOptions {
 
 export type Settlements = Service<'reports', 'settlements' | 'settle'>
 
-/** Closes settlements with organisers. Each is a step on the drawers, so no two are ever closed side by side. */
+/** Closes settlements with promoters. Each is a step on the drawers, so no two are ever closed side by side. */
 export function createSettlements(options: SettlementOptions): Settlements {
   const { connection, warehouse, venue, letterhead, tell } = options
   const { settlement: kind } = keyspace
@@ -96,7 +96,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
   }
 }
 
-/** The safe pays the organiser, or takes what the organiser owes. */
+/** The safe pays the promoter, or takes what the promoter owes. */
 function payAtSafe(cash: CashBook, draft: Draft, witness?: string) {
   const { currency, dueMinor } = draft
   const reason = markOfPaper(draft)

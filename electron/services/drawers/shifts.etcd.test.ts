@@ -146,7 +146,7 @@ it('asks for a new shift when the day is over, and keeps the old one on its own 
   })
 })
 
-it('opens and sells on the house’s day at a till whose clock is a day ahead', async () => {
+it('opens and sells on the venue’s day at a till whose clock is a day ahead', async () => {
   await using venue = await startDrawerVenue()
   await venue.start()
   const { cashier } = await venue.start({ offMs: 86_400_000 })
@@ -155,7 +155,7 @@ it('opens and sells on the house’s day at a till whose clock is a day ahead', 
   expect(await sellFor(cashier, 'cash')).toMatchObject({ shift })
 })
 
-it('moves cash between trays, the safe and the outside, with a witness where the house wants one', async () => {
+it('moves cash between trays, the safe and the outside, with a witness where the venue wants one', async () => {
   await using venue = await startDrawerVenue()
   const { cashier, manager } = await venue.start()
   const moved = (amountMinor: number) => ({ ...step(), amountMinor, currency: 'EUR', reason: 'Because' })

@@ -9,7 +9,7 @@ import { venueToday } from '../../terminal/venue-day'
 
 type Options = Uses<'connection' | 'replica' | 'clock'>
 
-/** The write that moves the house's series past `given`, and the audit record that explains the gap. */
+/** The write that moves the venue's series past `given`, and the audit record that explains the gap. */
 export async function skipping(options: Options, actor: string, series: Series, given: LastNumbers) {
   const detail = { from: highest(series), to: highest(series, given) }
   const next: Series = { ...series, ...detail.to }

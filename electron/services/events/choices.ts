@@ -10,7 +10,7 @@ import { reaches } from '../../terminal/format-version'
 import { knownEvents, openEvents } from './known-events'
 import { entriesOf } from './lists/entries'
 
-/** What an event of this house can be made of: its halls, sections and lists; and what is on already. */
+/** What an event of this venue can be made of: its halls, sections and lists; and what is on already. */
 export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
   const venue = venueOf(state)
   const names = (list: ListName) => entriesOf(state, list, nowMs).map(({ name }) => name)

@@ -20,7 +20,7 @@ const venue = venueForEachTest()
 
 const { start, claims } = venue
 
-/** Adds ticket types with the longest allowed texts to the small house. */
+/** Adds ticket types with the longest allowed texts to the small venue. */
 const openTicketTypes = async (count: number) => {
   const text = (type: string) =>
     keyspace.ticketType.encode({

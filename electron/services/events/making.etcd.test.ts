@@ -144,7 +144,7 @@ describe('making an event', () => {
     expect(await sell(till)).toMatchObject({ order: { totalMinor: 20_00 } })
   })
 
-  it('says what an event of this house can be made of', async () => {
+  it('says what an event of this venue can be made of', async () => {
     await using till = await start()
     expect(eventChoices(till.replica.state, Date.now())).toMatchObject({
       venueId: 'house',

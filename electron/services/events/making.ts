@@ -79,7 +79,7 @@ export async function partsOfNew(
   }
 }
 
-/** Writes an event's first ticket types, and lists their price types for the house. */
+/** Writes an event's first ticket types, and lists their price types for the venue. */
 export async function partsOfPrices(
   options: Parameters<typeof listedPrices>[0],
   eventId: string,

@@ -3,7 +3,7 @@ import type { TicketType } from '#shared/events/event'
 
 const dayMs = 86_400_000
 
-/** Moves instants as far on the house's clock as a start moves: `time` to the minute, `day` by whole days. */
+/** Moves instants as far on the venue's clock as a start moves: `time` to the minute, `day` by whole days. */
 export function movingWith(from: string, to: string, timeZone = 'UTC') {
   const localOf = (at: string) => localAt(Date.parse(at), timeZone)
   const [before, after] = [onClock(localOf(from)), onClock(localOf(to))]

@@ -107,7 +107,8 @@ export function createEvents(options: EventsOptions): Events {
       })
       await cancellations.freeBaskets(eventId)
       const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
-      // The refunds take time, so they run in the background. If the replica fails, the duty's next look begins them.
+      // The refunds take time, so they run in the background. If the replica fails, the background job's next look begins
+      // them.
       replica.reached(kv.modRevision).then(cancellations.look, () => {})
       return cancelled
     },

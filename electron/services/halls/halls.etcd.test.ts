@@ -164,6 +164,6 @@ it('lets one of two people edit, refuses an unfit plan, and raises no level unle
   await asUpdatedVenue(venue.keys, ines, () =>
     expect(publish(ines, 'ines', instead)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' }),
   )
-  // Without an older till, the house rises by itself.
+  // Without an older till, the venue rises by itself.
   expect(await publish(ines, 'ines', instead)).toEqual({ version: 2 })
 })

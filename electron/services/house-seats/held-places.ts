@@ -9,7 +9,7 @@ import { type EventInventory, holdRulesOf, placeAt, type ReplicaState, shownStat
 
 export type HeldPlace = { eventId: string; areaId: string; slot: number; why: BlockWhy }
 
-/** The places that the house holds, by area and number. Those kept for a lost sale or a move are not its own. */
+/** The places that the venue holds, by area and number. Those kept for a lost sale or a move are not its own. */
 export function heldPlaces({ inventories }: ReplicaState, eventId: string): HeldPlace[] {
   return [...(inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
     [...claims.blocks]

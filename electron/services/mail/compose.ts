@@ -7,7 +7,7 @@ import { asHtml, asText } from './layout'
 import type { Letter } from './outbox'
 import type { Addressee } from './readers'
 
-/** The letter between a greeting and the house's name and address. */
+/** The letter between a greeting and the venue's name and address. */
 export function framed(letter: Letter, { name, language }: Addressee, state: ReplicaState): Letter {
   const text = catalogues[language].mailText.letter
   const venue = venueOf(state)
@@ -35,7 +35,7 @@ interface Envelope {
   key?: string
 }
 
-/** The token in the subject of an e-mail that unsubscribes. */
+/** The token in the subject of an email that unsubscribes. */
 export const tokenIn = (subject: string): string | undefined =>
   /\bunsubscribe[ +]([\w.~-]+)\s*$/i.exec(subject)?.[1]
 

@@ -1,6 +1,6 @@
 import type { MailCause, MailProblem, MailServer } from '#shared/mail/mail'
 
-/** The house's server as a till uses it. */
+/** The venue's server as a till uses it. */
 export type Server = MailServer & { mailPassword?: string | undefined }
 
 /** What nodemailer and imapflow say about a failure. */
@@ -48,7 +48,7 @@ const statuses: Partial<Record<string, MailCause>> = {
   '7.30': 'no-passwords',
 }
 
-/** Tells an answer about this message from one about the house's account. Words decide where the status is vague. */
+/** Tells an answer about this message from one about the venue's account. Words decide where the status is vague. */
 function causeOfAnswer({ code, command = '', response }: Failure, reply: number): MailCause {
   const words = withoutAddresses(String(response))
   const [, status = ''] = /^\d{3}[ -]#?[45]\.(\d+\.\d+)/.exec(words) ?? []
@@ -72,5 +72,5 @@ function causeOfAnswer({ code, command = '', response }: Failure, reply: number)
   return isPolicy && !/recipient/i.test(words) ? 'sender' : 'recipient'
 }
 
-/** The server's certificate is always checked: against the house's own, if there is one. */
+/** The server's certificate is always checked: against the venue's own, if there is one. */
 export const trustOf = ({ certificate }: Server) => (certificate ? { ca: certificate } : {})

@@ -66,7 +66,7 @@ export function letterParts(
         .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
         .flatMap(({ eventId }) => performance(eventId, lines)),
 
-    /** The link to the account with which an order was made at the audience's window. */
+    /** The link to the account with which an order was made at the kiosk. */
     account({ buyer, seller }: Order): LetterBlock[] {
       const link = buyer && seller === windowSeller && publicLink(state, accountPath)
       return link ? [{ link, label: guestMailText.seeAccount }] : []

@@ -18,7 +18,7 @@ export const newestFirst = async ({ connection }: Sources, orderId: string): Pro
     .map(({ value }) => value)
     .sort((a, b) => b.queuedAt.localeCompare(a.queuedAt))
 
-/** An order's page has no other place for the house's stop, so its waiting messages name it. */
+/** An order's page has no other place for the venue's stop, so its waiting messages name it. */
 export async function orderList(sources: OutlookSources, orderId: string): Promise<MailList> {
   const messages = await newestFirst(sources, orderId)
   const stop = messages.some(({ state }) => state === 'waiting') ? await readStop(sources) : undefined

@@ -11,7 +11,7 @@ const { mail, mailing } = keyspace.config
 
 export type Mailing = ReturnType<typeof mailing.read>
 
-/** The house's mail server, and what the tills have noted about it. */
+/** The venue's mail server, and what the tills have noted about it. */
 export interface MailSetup {
   server: Server | undefined
   serverRevision: number

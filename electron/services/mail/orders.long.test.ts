@@ -44,7 +44,7 @@ const filesOf = (message: Email | undefined) =>
     ),
   )
 
-/** Queues the organisers' pages as a further till would. The application looks only once a minute. */
+/** Queues the promoters' pages as a further till would. The application looks only once a minute. */
 async function queuePages(connection: Connection): Promise<void> {
   const replica = createReplica({ connection, log, now: Date.now })
   const warehouse = createWarehouse(() => ({ file: ':memory:', ...connection.access }), log)
@@ -136,7 +136,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     expect(filesOf(invoice)).toEqual(['invoice application/pdf %PDF', calendar])
   })
 
-  it('brings a guest with five orders one notification, and an organiser one page, in their language', async () => {
+  it('brings a guest with five orders one notification, and a promoter one page, in their language', async () => {
     const [guest, promoter] = [german('five@example.test'), german('olga@example.test')]
     const [buyer, eventId, presenter] = [await known(guest), 'hamlet', 'Northlight']
     const { details, ...event } = newPerformance(eventId, {

@@ -5,7 +5,7 @@ import type { Op } from '../../cluster/etcd/model'
 import { absent, nested, put, remove } from '../../cluster/etcd/txn'
 import { keyspace, mailKey, outboxKey, type StoredMail } from '../../data/keyspace'
 
-/** The words of a message. The mail service adds the greeting and the house's name, and makes plain text and HTML. */
+/** The words of a message. The mail service adds the greeting and the venue's name, and makes plain text and HTML. */
 export interface Letter {
   subject: string
   body: LetterBlock[]
@@ -13,7 +13,7 @@ export interface Letter {
   why?: string | undefined
   /**
    * How the reader stops such messages, for the foot and `List-Unsubscribe`. With a public address, that is a link to
-   * `path`, which must also take a POST (RFC 8058). Otherwise it is an e-mail to the house, whose `token` comes back
+   * `path`, which must also take a POST (RFC 8058). Otherwise it is an email to the venue, whose `token` comes back
    * through `mail.onUnsubscribe`. A token has only letters, digits and `._~-`.
    */
   stop?: { token: string; path: string } | undefined
@@ -30,7 +30,7 @@ export interface Reader {
   /** The staff read it in the outbox, so it must hide what only the mailbox's owner may know. */
   isPreview?: boolean
   language: Language
-  /** The house's. */
+  /** The venue's. */
   timeZone: string
 }
 

@@ -28,7 +28,7 @@ async function readStanding({ connection, replica, terminalId, queue }: OutlookS
   return { server: setup.server, stop, ...queued }
 }
 
-/** Why the house's messages wait. A refusal counts only while one does. `isOnlyForNews`: tickets and codes still go out. */
+/** Why the venue's messages wait. A refusal counts only while one does. `isOnlyForNews`: tickets and codes still go out. */
 export async function readStop(
   sources: OutlookSources,
 ): Promise<(MailStop & { isOnlyForNews?: true }) | undefined> {

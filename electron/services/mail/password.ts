@@ -13,7 +13,7 @@ export interface PasswordOptions extends TerminalParts {
   secrets?: SecretKeeper | undefined
 }
 
-/** The mail server's password at this till. Its duty tells the other tills whether this one has it. */
+/** The mail server's password at this till. Its background job tells the other tills whether this one has it. */
 export function keepPassword(options: PasswordOptions) {
   const { connection, replica, terminalId, secrets = fileSecrets } = options
   const file = keptIn(options.ownDir).mailPassword

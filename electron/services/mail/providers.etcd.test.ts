@@ -169,7 +169,7 @@ describe('the password from level 5 on', () => {
     expect([elsewhere.connections, (await again.mail.server({})).passwordAt]).toEqual([0, []])
   })
 
-  it('leaves an updated house’s cluster and history, and stays with the till where it was saved', async () => {
+  it('leaves an updated venue’s cluster and history, and stays with the till where it was saved', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     const [foyer, earlier] = [await venue.startTill(), await venue.startTill()]

@@ -18,7 +18,7 @@ export interface Addressee extends Reader {
 export const addressFromShop = (person: User | undefined, seller: string | undefined): string | undefined =>
   person?.unconfirmed?.by === seller ? person?.unconfirmed?.email : undefined
 
-/** Who reads a message, as the house knows them now. */
+/** Who reads a message, as the venue knows them now. */
 export async function readerOf(
   { connection, replica }: Uses<'connection' | 'replica'>,
   {

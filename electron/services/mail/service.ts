@@ -30,9 +30,9 @@ export interface Mail
   outbox(input: unknown, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
   /** Teaches the till to write a kind of message that another service queues. */
   addWriter(writer: Writer): void
-  /** Calls `stop` with a letter's token when its reader has unsubscribed by e-mail. Anybody can send any token. */
+  /** Calls `stop` with a letter's token when its reader has unsubscribed by email. Anybody can send any token. */
   onUnsubscribe(stop: (token: string) => Promise<void>): void
-  /** Why the house's messages wait, if they do. */
+  /** Why the venue's messages wait, if they do. */
   stop(): Promise<MailStop | undefined>
   /** The messages of these orders and users, each with the time at which it goes out. */
   outlook(abouts: readonly string[]): Promise<Outlook[]>

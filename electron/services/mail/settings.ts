@@ -19,7 +19,7 @@ import { endStops } from './stops'
 
 const { mail: setting, publicAddress, level } = keyspace.config
 
-/** The house's server: reading, changing and trying its setting. No answer has the password. */
+/** The venue's server: reading, changing and trying its setting. No answer has the password. */
 export function serverSettings(
   options: TerminalParts & { silenceMs: number; signal: AbortSignal; password: Password },
   mailbox: Pick<ReturnType<typeof watchMailbox>, 'readNow'>,

@@ -31,7 +31,7 @@ export async function wasSavedHere(
 }
 
 /**
- * Below level 5, all tills share the password through the cluster. This takes it out of a house that was raised: first
+ * Below level 5, all tills share the password through the cluster. This takes it out of a venue that was raised: first
  * out of the setting and new backups, and then out of the history. Any till may do either step.
  * @returns the pause before the next step
  */

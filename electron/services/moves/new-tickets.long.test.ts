@@ -13,7 +13,7 @@ import { workerCluster } from '../../tools/testing/worker-cluster'
 
 const { eventId } = smallVenue
 
-/** Gives the small house a hall without its row A, and moves its event there. */
+/** Gives the small venue a hall without its row A, and moves its event there. */
 async function dropRowA({ halls, moves, seller }: TestTerminal): Promise<void> {
   const loose = unpackPlan((await halls.readLoose(undefined)).pieces)
   const sections = loose.sections.map(section => ({ ...section, rows: section.rows.slice(1) }))

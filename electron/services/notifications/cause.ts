@@ -12,7 +12,7 @@ export const freshForMs = 72 * hourMs
 export interface Cause {
   id: string
   news: News
-  /** When it is too late to tell, in epoch milliseconds. An e-mail that still waits then is dropped. */
+  /** When it is too late to tell, in epoch milliseconds. An email that still waits then is dropped. */
   lapsesMs: number
 }
 
@@ -21,7 +21,7 @@ export interface TimedCause extends Cause {
   dueMs: number
 }
 
-/** Whether a cause is to be told at `nowMs`. What was due before a demonstration was made is not. */
+/** Whether a cause is to be told at `nowMs`. What was due before a demo was made is not. */
 export function isDue(state: ReplicaState, { dueMs, lapsesMs }: TimedCause, nowMs: number): boolean {
   if (dueMs > nowMs || lapsesMs <= nowMs) return false
   const demo = settingOf(state, 'demo')

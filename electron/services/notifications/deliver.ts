@@ -13,7 +13,7 @@ import { addresseeAmong, linkedRecords } from './linked'
 import { queueNews } from './news-mail'
 import { languageOf, wordingIn } from './wording'
 
-/** What one person is to be told, in one transaction and one e-mail. */
+/** What one person is to be told, in one transaction and one email. */
 export interface Delivery {
   username: string
   /** At most `causesAtOnce`. */
@@ -32,8 +32,8 @@ export const causesAtOnce = 40
 const peopleAtOnce = 4
 
 /**
- * One transaction writes a person's new notifications and queues their e-mail, if none of them exists yet. So any till
- * may try, at any time, and only one succeeds.
+ * One transaction writes a person's new notifications and queues their email, if none of them exists yet. So any till may
+ * try, at any time, and only one succeeds.
  */
 export function createDeliver({
   connection,
@@ -90,7 +90,7 @@ async function vouchingShop(connection: Connection, user: User, causes: readonly
 /** Tells a guest, once. @returns whether nothing is left to do */
 export type Tell = (guest: Guest, cause: Cause, compare?: readonly Compare[]) => Promise<boolean>
 
-/** A guest without a record has no notifications. Their e-mail stands under their first order, and shows that they were told. */
+/** A guest without a record has no notifications. Their email stands under their first order, and shows that they were told. */
 export const createTell =
   ({ connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>, deliver: Deliver): Tell =>
   async (guest, cause, compare = []) => {

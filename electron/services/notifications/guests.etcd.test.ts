@@ -242,7 +242,7 @@ it('names the seat that was refunded, and says where a new gift card is', async 
   )
 })
 
-it('calls no money due that was paid back while the e-mail waited', async () => {
+it('calls no money due that was paid back while the email waited', async () => {
   const order = await walkUp(0)
   await cancel()
   pass(hourMs)

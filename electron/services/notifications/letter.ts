@@ -31,7 +31,7 @@ interface Piece {
 /** `correctedInvoices` are the ids of the orders whose invoices go with it. */
 type NewsLetter = Letter & { correctedInvoices: string[] }
 
-/** Writes the e-mail of one or more notifications. It leaves out what is no longer true, or no longer the reader's concern. */
+/** Writes the email of one or more notifications. It leaves out what is no longer true, or no longer the reader's concern. */
 export async function newsLetter(
   sources: Sources,
   queued: readonly News[],

@@ -4,7 +4,7 @@ import type { MailTimes } from '../cancelling'
 import type { Mail } from '../mail'
 import { eventCauses } from './event-causes'
 
-/** One e-mail serves all orders of a guest. That of a till of 0.10.0 names none. */
+/** One email serves all orders of a guest. That of a till of 0.10.0 names none. */
 const namedOrders = z.array(z.object({ orderIds: z.array(z.string()) })).catch([])
 
 /** Tells the telephone list when the news of a cancellation or a postponement goes out. */

@@ -4,14 +4,14 @@ import type { Op } from '../../cluster/etcd/model'
 import { mailKind } from '../mail'
 import { type Cause, hourMs, minuteMs } from './cause'
 
-/** The e-mail that goes with one or more notifications. */
+/** The email that goes with one or more notifications. */
 export const newsMail = mailKind('news', z.array(news))
 
 /** The same for news that a till of 0.10.0 cannot word. It leaves this kind to the other tills. */
 export const laterNewsMail = mailKind('later-news', z.array(news))
 const laterNews: readonly News['is'][] = ['places-back', 'circular', 'refunded']
 
-/** This news stays true, so its e-mail may wait for as long as the outbox lets it. */
+/** This news stays true, so its email may wait for as long as the outbox lets it. */
 const lasting: readonly News['is'][] = ['cancelled', 'refunded']
 const unhurriedMs = 365 * 24 * hourMs
 
@@ -26,7 +26,7 @@ function neededByMs({ news: told, lapsesMs }: Cause): number {
 
 type Envelope = Pick<Parameters<typeof newsMail.queue>[0], 'to' | 'at' | 'orderId' | 'language' | 'shop'>
 
-/** Queues one e-mail for these causes, under the id of the first. */
+/** Queues one email for these causes, under the id of the first. */
 export function queueNews(causes: readonly [Cause, ...Cause[]], envelope: Envelope): Op {
   const [{ id, news: first }] = causes
   const lapsesMs = Math.max(...causes.map(cause => Math.max(cause.lapsesMs, neededByMs(cause))))

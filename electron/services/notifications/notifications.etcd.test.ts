@@ -76,7 +76,7 @@ describe('a subscription', () => {
     expect(await letters()).toMatchObject([{ text: expect.stringContaining('only 218 places left') }])
   })
 
-  it('to a sold-out event tells when places come back, and a waiting e-mail says only what is so', async () => {
+  it('to a sold-out event tells when places come back, and a waiting email says only what is so', async () => {
     await openHall(venue.keys, { eventId: 'tiny', rows: 1, blocks: [1] })
     const { selling, seller } = tills.north
     const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
@@ -149,7 +149,7 @@ describe('old news', () => {
     expect(await told()).toEqual(nothing)
   })
 
-  it('is what was due before a demonstration was made', async () => {
+  it('is what was due before a demo was made', async () => {
     await sell(0, 'ada')
     pass(6.5 * dayMs)
     const { demo } = keyspace.config
@@ -160,7 +160,7 @@ describe('old news', () => {
   })
 })
 
-it('puts five reservations into one e-mail, which leaves out one that has ended before it is sent', async () => {
+it('puts five reservations into one email, which leaves out one that has ended before it is sent', async () => {
   const { selling, seller } = tills.north
   const orders = []
   for (const slot of [0, 1, 2, 3, 4]) {
@@ -202,7 +202,7 @@ describe('after a merge', () => {
   const merge = () =>
     write(person('ada', { email: undefined, doubles: ['ben'] }), person('ben', { mergedInto: 'ada' }))
 
-  it('the e-mail goes to the double’s address if the customer has none', async () => {
+  it('the email goes to the double’s address if the customer has none', async () => {
     await sell(0, 'ada')
     await merge()
     pass(6.5 * dayMs)

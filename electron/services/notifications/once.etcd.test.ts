@@ -52,11 +52,11 @@ async function guests() {
 interface Trigger {
   title: string
   kind: string
-  /** Who hears of it, and who of them gets an e-mail. */
+  /** Who hears of it, and who of them gets an email. */
   hears?: string[]
   mailed?: string[]
   paper?: Printing
-  /** Sets the house up, without a cause yet. */
+  /** Sets the venue up, without a cause yet. */
   before(): Promise<unknown>
   cause(): unknown
 }

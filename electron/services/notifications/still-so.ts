@@ -11,7 +11,7 @@ import { venueTroubles } from './troubles'
 import { circularOf } from './wording'
 
 /**
- * A piece of news with today's figures, or undefined if it has been overtaken. An e-mail may wait for days.
+ * A piece of news with today's figures, or undefined if it has been overtaken. An email may wait for days.
  * @param orders those that the news is about, as they stand now
  */
 export function asItIsNow(

@@ -31,7 +31,7 @@ export async function stoppable(
   return { why: catalogues[language].guestMailText.why[kind], stop: { token, path: stopPath + token } }
 }
 
-/** Undefined for a token that this house has not made. */
+/** Undefined for a token that this venue has not made. */
 export function readToken(state: ReplicaState, token: string) {
   const [, signed = '', named, who = '', signature] = /^((\w+)\.([\w-]+)\.\w+)\.(\w{24})$/.exec(token) ?? []
   const [kind, right] = [mailing.safeParse(named).data, signatureOf(state, signed)]

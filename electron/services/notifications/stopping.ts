@@ -13,9 +13,9 @@ import { readToken } from './stop-token'
 import type { Subscriptions } from './subscriptions'
 import { languageOf } from './wording'
 
-/** Starts and stops the e-mails that are not about an order. */
+/** Starts and stops the emails that are not about an order. */
 export interface Stopping extends Service<'notifications', 'setAddress' | 'setSalesMail'> {
-  /** What a letter's token would stop, in whose language. For a wrong token: no `kind`, and the house's language. */
+  /** What a letter's token would stop, in whose language. For a wrong token: no `kind`, and the venue's language. */
   aboutToken(token: string): Promise<{ kind: Mailing | undefined; language: Language }>
   /** Stops what a letter's token names. A wrong token does nothing. */
   stop(token: string): Promise<void>
@@ -23,7 +23,7 @@ export interface Stopping extends Service<'notifications', 'setAddress' | 'setSa
   stopByReply(token: string): Promise<void>
 }
 
-/** Whether an organiser's sales go to them by e-mail. Undefined for anybody else. */
+/** Whether a promoter's sales go to them by email. Undefined for anybody else. */
 export async function getsSalesMail(connection: Connection, username: string): Promise<boolean | undefined> {
   const [person] = await linkedRecords(connection, username)
   return person && presenterIn(person.user) !== undefined ? !person.user.stopsSalesMail : undefined
@@ -62,7 +62,7 @@ export function createStopping(
     setSalesMail: (by, { username, isWanted }) =>
       change(by, username, { stopsSalesMail: !isWanted || undefined }),
     async aboutToken(token) {
-      // Without the cluster, the house's language will do.
+      // Without the cluster, the venue's language will do.
       const person = await read(token).catch(() => undefined)
       return {
         kind: readToken(replica.state, token)?.kind,

@@ -72,7 +72,7 @@ export function paperTroubles(paper: Printing, terminalId: string, today: string
   ]
 }
 
-/** Shifts and backups, by the rules of the checks before the doors open. A demonstration needs no backup. */
+/** Shifts and backups, by the rules of the checks before the doors open. A demo needs no backup. */
 export function venueTroubles(state: ReplicaState, nowMs: number): Trouble[] {
   const demo = settingOf(state, 'demo')
   const today = dayAt(state, nowMs)

@@ -5,14 +5,14 @@ import type { News, NewsOf } from '#shared/notifications/news'
 import { keyspace } from '../../data/keyspace'
 import { keptOf, type ReplicaState, settingOf, venueOf } from '../../data/replica'
 
-/** The language that a person has chosen, or else that of the house's tickets. */
+/** The language that a person has chosen, or else that of the venue's tickets. */
 export const languageOf = (state: ReplicaState, chosen: string | undefined): Language =>
   knownLanguage(chosen) ?? languageFor('tickets', settingOf(state, 'venue')?.languages)
 
 export const circularOf = (state: ReplicaState, { eventId, circularId }: NewsOf<'circular'>) =>
   keptOf(state, keyspace.circular).get(keyspace.circular.key(eventId, circularId))
 
-/** Puts news into the words of a language. Times are on the house's clock. */
+/** Puts news into the words of a language. Times are on the venue's clock. */
 export function wordingIn(state: ReplicaState, language: Language) {
   const { newsText: text, format } = catalogues[language]
   const named = namesIn(language, settingOf(state, 'venue')?.languages?.names ?? [])

@@ -141,7 +141,7 @@ describe('an order is found', () => {
     expect(notSold).toMatchObject([{ placeLabel: 'Hall, row A, seat 1', state: 'free' }])
   })
 
-  it('by its buyer’s name, e-mail or username, the last one first', async () => {
+  it('by its buyer’s name, email or username, the last one first', async () => {
     await customers.create(manager, { username: 'c-1', name: 'María Okafor', email: 'maria@example.com' })
     const first = await sellSeats(north, [0], 'c-1')
     const second = await sellSeats(south, [1], 'c-1')

@@ -64,7 +64,7 @@ export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefi
 }
 
 /**
- * Every readable order of the house.
+ * Every readable order of the venue.
  * @param options.idStart only those whose id begins with it
  * @param options.where chooses keys before they are parsed, which is most of the cost
  */

@@ -19,7 +19,7 @@ export interface SeatsFound {
   notSold: SeatNotSold[]
 }
 
-/** Looks a seat up by the row and the number printed on it, in the house as this terminal shows it. */
+/** Looks a seat up by the row and the number printed on it, in the venue as this terminal shows it. */
 export function seatsNamed(
   state: ReplicaState,
   asked: { row: string; seat: string; words: readonly string[] },

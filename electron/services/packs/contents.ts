@@ -49,7 +49,7 @@ function gathered(parts: Parts, { eventId, division, parties, entered }: Records
 }
 type Gathered = ReturnType<typeof gathered>
 
-/** This till's pack for a performance, in the language of the house's books. */
+/** This till's pack for a performance, in the language of the venue's books. */
 export function packOf(parts: Parts, records: Records): Bundle {
   const { at, division } = records
   const all = gathered(parts, records)

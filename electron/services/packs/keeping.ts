@@ -8,7 +8,7 @@ import type { SavedPacks } from './files'
 import { type Parts, rulesOf } from './parts'
 
 const everyMs = 60_000
-/** A very large house is saved less often: the till rests fifty times as long as it worked, up to a limit. */
+/** A very large venue is saved less often: the till rests fifty times as long as it worked, up to a limit. */
 export const restFactor = 50
 /** What a pack says follows from these. Every erasure writes a setting. */
 const kinds = ['order', 'claim', 'event', 'ticket', 'envelope', 'pack', 'user', 'config']

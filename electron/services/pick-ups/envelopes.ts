@@ -20,7 +20,7 @@ export const editEnvelope = (
 export const noteOnEnvelope = (parts: Parts, by: Actor, order: Order, fields: Partial<Envelope>) =>
   editEnvelope(parts, by, order, now => ({ value: { ...now, ...fields }, unrecorded: true }))
 
-/** Once its tickets are on paper, the audience's window does not print an order, and its shop cannot take it back. */
+/** Once its tickets are on paper, the kiosk does not print an order, and its shop cannot take it back. */
 export async function closeToOutsiders(parts: Parts, by: Actor, order: Order): Promise<void> {
   if (isPaidUnattended(parts.replica.state, order)) await handOut(parts, by, order)
 }

@@ -93,7 +93,7 @@ const wasReprinted = (order: Order, since = ''): boolean =>
   keptLines(order).every(line => line.issue) &&
   (order.steps ?? []).some(({ action, at }) => isAction(action, 'reprint') && at > since)
 
-/** An e-mail from before the payment had only the reservation. */
+/** An email from before the payment had only the reservation. */
 async function wasMailed({ connection }: Parts, { orderId, settledAt = '' }: Order): Promise<boolean> {
   return (await allUnder(connection, keyspace.mail.prefix(orderId))).some(kv => {
     const mail = keyspace.mail.decode(kv.value)

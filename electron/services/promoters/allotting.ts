@@ -37,7 +37,7 @@ function placesOf(
   return { quota, free }
 }
 
-/** Lets a manager say how many places an organiser may sell. */
+/** Lets a manager say how many places a promoter may sell. */
 export function createAllotting(options: AllottingOptions): Service<'promoters', 'quotas' | 'setQuota'> {
   const { clock, blocks } = options
   return {

@@ -38,7 +38,7 @@ export function createAppointing(
 
     async appoint(by, { username, presenter, password }) {
       const isNew = (await customers.profile(username)).presenter === undefined
-      // Anybody can register with an organiser's address. That password goes first, so it never opens the figures.
+      // Anybody can register with a promoter's address. That password goes first, so it never opens the figures.
       if (isNew || password !== undefined) await customers.setPassword(by, { username, password })
       await customers.setPresenter(by, { username, presenter })
     },

@@ -13,7 +13,7 @@ interface Page {
 
 const dayForm = { weekday: 'short', day: 'numeric', month: 'short' } as const
 
-/** An organiser's page: a small table for each event. */
+/** A promoter's page: a small table for each event. */
 export function letterOf(page: Page, { language, timeZone }: Reader): Letter {
   const { presenter, day, events, isAfterPerformance } = page
   const { promoterText: text, booksText, format } = catalogues[language]

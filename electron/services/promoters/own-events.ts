@@ -14,7 +14,7 @@ export interface OwnEventsOptions extends FiguresOptions, QuotaOptions {
   settlements: Service<'reports', 'settlements'>
 }
 
-/** What an organiser sees and does. Every method begins by reading the caller's right. */
+/** What a promoter sees and does. Every method begins by reading the caller's right. */
 export interface OwnEvents extends Service<'ownEvents', 'sell'> {
   list(by: Actor): Promise<OwnEvent[]>
   read(by: Actor, input: Input<'ownEvents', 'read'>): Promise<EventInDetail>

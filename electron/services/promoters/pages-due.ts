@@ -3,14 +3,14 @@ import { type Event, isListed, salesEndMs } from '#shared/events/event'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** The morning's page goes so long after the business day has begun: at 07:00 in most houses. */
+/** The morning's page goes so long after the business day has begun: at 07:00 in most venues. */
 const morningMs = 3 * hourMs
 /** How long a performance lasts that names no end. */
 const performanceMs = 3 * hourMs
 /** If no till runs when a performance ends, its page is still sent within this time. */
 const lateAtMostMs = 7 * dayMs
 
-/** A page for an organiser: about one business day, and about one event or all current ones. */
+/** A page for a promoter: about one business day, and about one event or all current ones. */
 export interface DuePage {
   mailId: string
   data: { day: string; eventId?: string }
@@ -25,8 +25,8 @@ export const currentOn = (events: readonly Event[], day: string): Event[] =>
   events.filter(event => isOn(event) && isListed(event, dayNumber(day) * dayMs + dayMs))
 
 /**
- * The pages that an organiser of these events should have by now. Every till works out the same ids.
- * @param dayAt the house's business day at an instant
+ * The pages that a promoter of these events should have by now. Every till works out the same ids.
+ * @param dayAt the venue's business day at an instant
  */
 export function pagesDue(
   events: readonly Event[],

@@ -14,7 +14,7 @@ import { eventsOf, presenterOf } from './right'
 
 const promoterPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
 
-/** Queues the organisers' e-mails. Every till does, and the outbox takes each message once. */
+/** Queues the promoters' emails. Every till does, and the outbox takes each message once. */
 export interface PromoterPages extends BackgroundJob {
   /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
   writer: Writer

@@ -93,7 +93,7 @@ beforeAll(async () => {
 
 afterAll(() => till[Symbol.asyncDispose]())
 
-it('row 35: an organiser sees the sales, pace and statement of their events, and sells from their quota', async () => {
+it('row 35: a promoter sees the sales, pace and statement of their events, and sells from their quota', async () => {
   const total = { tickets: 3, comps: 1, keptMinor: 40_00 }
   expect(await promoter.ownEvents.list()).toMatchObject([{ eventId: 'own', total, capacity: 50, left: 42 }])
 
@@ -136,7 +136,7 @@ it('lets a manager raise and lower a quota, within what is free', async () => {
   expect(await quotas()).toMatchObject([{ places: 1, free: 43 }])
 })
 
-it('shows an organiser a settlement only if all its events are theirs', async () => {
+it('shows a promoter a settlement only if all its events are theirs', async () => {
   const filter = { from: '2000-01-01', until: '2000-01-01' }
   const [page] = await admin.reports.read([{ names: ['statement'], filter }])
   const choice = {
@@ -152,7 +152,7 @@ it('shows an organiser a settlement only if all its events are theirs', async ()
   expect(settlementsOf(settlements, choice.eventIds, 'own')).toMatchObject([{ number: 1, dueMinor: 40_00 }])
 })
 
-it('refuses an organiser every procedure but those of their session, and every event of somebody else', async () => {
+it('refuses a promoter every procedure but those of their session, and every event of somebody else', async () => {
   const open: string[] = []
   for (const [domain, routes] of Object.entries(contract))
     for (const [name, procedure] of Object.entries(routes)) {
@@ -176,7 +176,7 @@ it('refuses an organiser every procedure but those of their session, and every e
   expect(await codeOf(admin.ownEvents.list())).toBe('FORBIDDEN')
 })
 
-it('tells an organiser of somebody else’s event only what a poster says, also when it sells', async () => {
+it('tells a promoter of somebody else’s event only what a poster says, also when it sells', async () => {
   const poster = {
     eventId: 'other',
     name: 'other',
@@ -198,7 +198,7 @@ it('tells an organiser of somebody else’s event only what a poster says, also 
   await feed.return?.()
 })
 
-it('makes no member of the staff an organiser, and leaves their password alone', async () => {
+it('makes no member of the staff a promoter, and leaves their password alone', async () => {
   const request = { username: 'ines', presenter: 'Northlight', password: 'another one' }
   expect(await codeOf(admin.promoters.appoint(request))).toBe('NOT_FOUND')
 })
@@ -243,7 +243,7 @@ it('shows no places as left on a cancelled date', async () => {
     .toMatchObject({ status: 'cancelled', left: 0 })
 })
 
-it('ends an organiser’s session and rights when a manager takes them away', async () => {
+it('ends a promoter’s session and rights when a manager takes them away', async () => {
   await admin.promoters.dismiss({ username: olga.username })
   expect(await codeOf(promoter.ownEvents.list())).toMatch(/FORBIDDEN|NOT_SIGNED_IN/)
   expect((await admin.promoters.list()).organisers).toEqual([])
@@ -252,7 +252,7 @@ it('ends an organiser’s session and rights when a manager takes them away', as
   expect(await codeOf(promoter.ownEvents.read({ eventId: 'own' }))).toBe('FORBIDDEN')
 })
 
-it('does not let a new organiser keep the password that they had as a customer', async () => {
+it('does not let a new promoter keep the password that they had as a customer', async () => {
   const appoint = (presenter: string, more = {}) =>
     admin.promoters.appoint({ username: olga.username, presenter, ...more })
   const signIn = () => codeOf(till.page().session.signIn({ username: olga.username, password }))

@@ -71,7 +71,7 @@ async function ownOrder(
   return found?.order.buyer === username ? shown(found.order) : []
 }
 
-/** The organiser's own orders on invoices for an event, the newest first. */
+/** The promoter's own orders on invoices for an event, the newest first. */
 export async function ordersOf(
   options: QuotaOptions,
   username: string,
@@ -125,7 +125,7 @@ export async function sellFromQuota(
   }
 }
 
-/** Goes on trying without keeping the organiser waiting. */
+/** Goes on trying without keeping the promoter waiting. */
 function later({ signal, log }: QuotaOptions, orderId: string, work: () => Promise<void>): void {
   untilAnswered(work, { signal }).catch((err: unknown) => {
     if (!signal.aborted)
@@ -136,7 +136,7 @@ function later({ signal, log }: QuotaOptions, orderId: string, work: () => Promi
   })
 }
 
-/** @throws Refusal `NOT_FOUND` for a price that organisers cannot sell, `PRICE_CHANGED` */
+/** @throws Refusal `NOT_FOUND` for a price that promoters cannot sell, `PRICE_CHANGED` */
 function requirePrice(
   { inventories }: ReplicaState,
   { eventId, currency }: Event,

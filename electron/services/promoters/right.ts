@@ -20,7 +20,7 @@ export const eventsOf = ({ inventories }: ReplicaState, presenter: string): Even
     .filter(({ status }) => status !== 'draft')
     .sort((one, other) => Date.parse(one.start) - Date.parse(other.start))
 
-/** @throws Refusal `FORBIDDEN` unless the person is an organiser now */
+/** @throws Refusal `FORBIDDEN` unless the person is a promoter now */
 export async function requireOwnEvents(
   options: Uses<'connection' | 'replica'>,
   username: string,

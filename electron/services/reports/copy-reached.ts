@@ -16,7 +16,7 @@ export async function copyReached(warehouse: Copy, revision: number, signal?: Ab
   }
 }
 
-/** Resolves when the copy has all that was sold up to now. In a quiet house that takes up to ten seconds. */
+/** Resolves when the copy has all that was sold up to now. In a quiet venue that takes up to ten seconds. */
 export async function copyIsCurrent(
   { connection, warehouse }: { connection: Pick<Connection, 'range'>; warehouse: Copy },
   signal?: AbortSignal,

@@ -17,7 +17,7 @@ let elapsedMs: number
 let written: Written | undefined
 let summaries: Summaries
 
-/** A house in Dublin whose day begins at four. On 16 December it sold in two currencies, else in one. */
+/** A venue in Dublin whose day begins at four. On 16 December it sold in two currencies, else in one. */
 const read: Warehouse['read'] = async questions =>
   questions.map(({ names, filter }) => {
     const currency = filter.currency ?? 'EUR'

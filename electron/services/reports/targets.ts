@@ -7,7 +7,7 @@ import { type EditOptions, editRecord } from '../../terminal/edit-record'
 const kind = keyspace.config.targets
 const what = coded.thing.targets()
 
-/** The house's monthly sales targets. */
+/** The venue's monthly sales targets. */
 export const createTargets = (options: EditOptions): Service<'reports', 'targets' | 'setTargets'> => ({
   async targets() {
     const kv = await options.connection.get(kind.key())

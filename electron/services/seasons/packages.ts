@@ -13,7 +13,7 @@ import { nightOf, singlePrice, typeNamed } from './nights'
 import { type Parts, packageOf, packagesIn } from './parts'
 import { ownersOf, subscribersOf } from './subscribers'
 
-/** The house's packages. */
+/** The venue's packages. */
 export function createPackages(
   parts: Parts,
 ): Service<'seasons', 'list' | 'zones' | 'set' | 'remove' | 'subscribers'> {

@@ -195,7 +195,7 @@ async function holdFor(
   return all
 }
 
-/** @returns a function that says whether an order's e-mail is on its way */
+/** @returns a function that says whether an order's email is on its way */
 async function writeTo(parts: Parts, by: Approved, orders: readonly Order[]) {
   if (!settingOf(parts.replica.state, 'mail')) return () => false
   const letters = orders.map(order => ({ order, mailId: v5(`${order.orderId} renewal`, v5.URL) }))

@@ -21,7 +21,7 @@ export interface Held {
   usual: TicketLine
 }
 
-/** Whose season tickets these are: a customer's as the house knows her today, or those of a name. */
+/** Whose season tickets these are: a customer's as the venue knows her today, or those of a name. */
 export interface Owner {
   key: string
   name: string | undefined
@@ -189,7 +189,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
         waiting: all.filter(own => !paid.includes(own)),
         lost: had.toSorted((a, b) => Number(goesOn(b)) - Number(goesOn(a))).slice(all.length),
       }
-      // Each open reservation has a deadline and an e-mail of its own.
+      // Each open reservation has a deadline and an email of its own.
       const groups = Object.entries(parts).flatMap(([state, held]) =>
         state === 'waiting'
           ? [...new Set(held.map(own => own.order))].map(order => ({

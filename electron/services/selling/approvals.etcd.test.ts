@@ -70,7 +70,7 @@ describe('tickets that are given away', () => {
     expect((await till.selling.sellAtOnce(approved, sale)).order.status).toBe('sold')
   })
 
-  it('need none where the house has them free for everybody they fit', async () => {
+  it('need none where the venue has them free for everybody they fit', async () => {
     const { order } = await till.selling.commit(cashier, { ...(await held('carer', 2)), payments: cash(0) })
     expect(order.lines[0]).not.toHaveProperty('isComp')
   })

@@ -34,7 +34,7 @@ type Needs = {
   settings: Settings
   orders: Orders
   drawers: Drawers
-  /** How long a basket holds its places, if not as the house has set it. */
+  /** How long a basket holds its places, if not as the venue has set it. */
   holdTtlMs?: number
 }
 

@@ -14,8 +14,8 @@ import { placeAt, type ReplicaState, rivalsOf } from '../../data/replica'
 const placesInPart = 50
 
 /**
- * Writes the record of a lost sale, and blocks those of its places that are free, and have no claimed rival. Places
- * that the house does not have any more are left out.
+ * Writes the record of a lost sale, and blocks those of its places that are free, and have no claimed rival. Places that
+ * the venue does not have any more are left out.
  * @param record the record as it was read; undefined: there is none
  * @param given claims that were kept for an earlier state of the sale; those that it has no more are freed
  */

@@ -24,7 +24,7 @@ async function sell({ selling, seller }: TestTerminal) {
   return (await selling.sellAtOnce(seller, sale)).order
 }
 
-it('takes cash without a shift once the office has closed yesterday’s, in a house that needs none', async () => {
+it('takes cash without a shift once the office has closed yesterday’s, in a venue that needs none', async () => {
   let days = 0
   const [till, office] = [await start('T01', () => days), await start('T02', () => days)]
   const shift = await openShift(till, 1, 0)

@@ -113,7 +113,7 @@ it('lists an event from the lowest price that one person alone can pay', () => {
   expect(eventRow(till.replica.state.inventories.get(eventId))?.fromMinor).toBe(20_00)
 })
 
-it('agrees with the book-keeper on a party with a comp, a voucher, a fee, and one ticket refunded', async () => {
+it('agrees with the report check on a party with a comp, a voucher, a fee, and one ticket refunded', async () => {
   const { selling, seller } = till
   const { voucher, config } = keyspace
   const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }

@@ -101,7 +101,7 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
   }
 }
 
-/** A sale or a basket with goods first raises a house that may rise by itself. */
+/** A sale or a basket with goods first raises a venue that may rise by itself. */
 const withGoods =
   <By extends Actor, Sale extends { goods?: readonly { kind: string }[] | undefined }, Sold>(
     settings: Settings,

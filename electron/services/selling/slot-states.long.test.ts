@@ -319,7 +319,7 @@ const commands = [
   fc.tuple(slot, slot).map(([one, other]) => new Swap(one, other)),
 ]
 
-/** Walks a fresh house, both tills open, and audits it at the end. */
+/** Walks a fresh venue, both tills open, and audits it at the end. */
 async function walk(commands: Iterable<fc.AsyncCommand<Model, Real>>): Promise<void> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)

@@ -4,7 +4,7 @@ const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000
 const defaultMaxExtensions = 4
 
-/** How long and how often this house lets baskets be held: what `config:selling` says, or the defaults. */
+/** How long and how often this venue lets baskets be held: what `config:selling` says, or the defaults. */
 export interface HoldLimits {
   /** How long a basket holds its places. */
   holdTtlMs: number

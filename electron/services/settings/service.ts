@@ -21,9 +21,9 @@ import { freeToAll, keepingFreeToAll } from './free-to-all'
 import { holdLimits } from './hold-limits'
 import { setCharges } from './production-charges'
 
-/** The settings of the house. Every till follows them, so a change holds at all of them at once. */
+/** The settings of the venue. Every till follows them, so a change holds at all of them at once. */
 export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
-  /** Raises a house that may rise by itself. @returns whether it is at that level now */
+  /** Raises a venue that may rise by itself. @returns whether it is at that level now */
   raiseFor(by: Actor, formatVersion: keyof typeof formatVersions): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']
   setBackupFolder: Service<'backups'>['setFolder']
@@ -35,7 +35,7 @@ type SellingDefaults = Pick<
   'holdTtlMs' | 'maxExtensions' | 'asideTtlMs' | 'freeToAll' | 'voidWithinMs' | 'correctWithinMs'
 >
 
-/** The id of a house that is set up here, and not by the demonstration or an import. */
+/** The id of a venue that is set up here, and not by the demo or an import. */
 const firstVenueId = 'house'
 const { config, venue: venueKind } = keyspace
 
@@ -110,7 +110,7 @@ export function createSettings(options: SettingsOptions): Settings {
         const now = venue && venueSettingsOf(venue, chosen.choice, replica.state)
         // A retry after a lost answer.
         if (isDeepStrictEqual(now, wanted)) return { value: venue }
-        // Somebody set the house up meanwhile, or took it away.
+        // Somebody set the venue up meanwhile, or took it away.
         if ((now === undefined) !== (seen === undefined) || chosen.venueId !== venueId)
           throw new Refusal('EDITED_MEANWHILE', { what: wanted.name })
         const next = now && seen ? withChangedFields(now.name, { now, seen, wanted }) : wanted

@@ -49,8 +49,8 @@ const signedIn = async (app: TestApp): Promise<TerminalClient> => {
 
 const code = (error: unknown) => (error as { code?: string }).code
 
-describe('the settings of the house', () => {
-  it('give an empty house a name and a zone, once', async () => {
+describe('the settings of the venue', () => {
+  it('give an empty venue a name and a zone, once', async () => {
     await using app = await start()
     const page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })
@@ -81,7 +81,7 @@ describe('the settings of the house', () => {
     })
   })
 
-  it('keep the free tickets of a house with events when the language of its books changes', async () => {
+  it('keep the free tickets of a venue with events when the language of its books changes', async () => {
     const keys = connect({ endpoints: cluster.endpoints, namespace, seed: 'test', log })
     onTestFinished(() => keys.close())
     await openSmallVenue(keys)

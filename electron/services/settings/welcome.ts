@@ -6,7 +6,7 @@ import { cliCommand } from '../../platform/installation'
 import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 
-/** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
+/** The data that a page gets before sign-in. It includes passwords only for a cluster of demo data. */
 export function welcomeOf({
   replica: { state },
   auditLog,

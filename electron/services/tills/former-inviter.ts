@@ -8,7 +8,7 @@ import type { Invitations } from './invitations'
 import { addressNear } from './invitations/own-addresses'
 
 /**
- * After a restore on an invited till, the computer that had the house may come back and sell the same places. This till
+ * After a restore on an invited till, the computer that had the venue may come back and sell the same places. This till
  * looks out for it, and gives it a code, with which it leaves its own data and joins.
  */
 export function callFormerInviter(

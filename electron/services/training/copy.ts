@@ -8,7 +8,7 @@ import { type AreaState, type EventInventory, type ReplicaState, stateOf } from 
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 
-/** No real till has this number, so a training's order numbers and tickets name nothing in the real house. */
+/** No real till has this number, so a training's order numbers and tickets name nothing in the real venue. */
 export const trainingTill = 'T00'
 
 /** A day's performances are always copied, and later ones until there are this many, to exchange into. */
@@ -39,8 +39,8 @@ export function performancesToCopy({ inventories }: ReplicaState, nowMs: number)
 }
 
 /**
- * The keys of a training's cluster: the house's settings and halls, and these performances with their taken places.
- * It has no order, customer, code, drawer or secret. The house is only read.
+ * The keys of a training's cluster: the venue's settings and halls, and these performances with their taken places. It
+ * has no order, customer, code, drawer or secret. The venue is only read.
  */
 export async function copyOfVenue(
   { connection, replica, clock, terminalId }: Uses<'connection' | 'replica' | 'clock' | 'terminalId'>,

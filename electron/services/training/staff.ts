@@ -4,7 +4,7 @@ import { keyspace } from '../../data/keyspace'
 import type { ReplicaState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 
-/** Writes a trainee and the house's supervisors into the copy: without passwords, and with the practice PIN. */
+/** Writes a trainee and the venue's supervisors into the copy: without passwords, and with the practice PIN. */
 export async function admitTrainee(
   { connection, replica }: Uses<'connection' | 'replica'>,
   staff: ReplicaState['staff'],

@@ -154,7 +154,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' 
   return users
 }
 
-/** An organiser's username is a generated id, so they sign in with their e-mail address. */
+/** A promoter's username is a generated id, so they sign in with their email address. */
 function usernameOf({ staff, organisers: promoters }: ReplicaState, login: string): string {
   const address = login.trim().toLowerCase()
   const promoter = [...promoters.values()].find(({ email }) => email?.toLowerCase() === address)

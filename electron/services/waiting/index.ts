@@ -34,7 +34,7 @@ export const waitingCapability = capability({
   }),
 })
 
-/** A training has waiting lists, but no e-mail, no web shop and no audience's window. */
+/** A training has waiting lists, but no email, no web shop and no kiosk. */
 export const waitingFromOutsideCapability = capability({
   start(terminal: Terminal & Parts & { mail: Mail; onHostedDone: OnHostedDone }) {
     terminal.mail.addWriter(offerWriter(terminal))

@@ -210,7 +210,7 @@ it('offers what an exchange, a basket and an overdue reservation give back, and 
   ])
 })
 
-it('leaves a house seat to the house, also when its reservation is overdue', async () => {
+it('leaves a house seat to the venue, also when its reservation is overdue', async () => {
   const { selling, seller } = till
   await refund('hall', [3])
   const ranges = [{ areaId: 'hall', first: 3, last: 3 }]
@@ -250,7 +250,7 @@ it('takes an overdue reservation of house seats once their hold is over, and no 
   expect(await selling.overdue.list()).toMatchObject([{ orderId: later.orderId }])
 })
 
-it('queues one e-mail with the offer, and asks for a call until it has gone out', async () => {
+it('queues one email with the offer, and asks for a call until it has gone out', async () => {
   const { mail } = keyspace.config
   const server = mail.encode({ host: 'localhost', port: 25, encryption: 'none', sender: 'box@example.org' })
   await venue.keys.txn({ compare: [], success: [put(mail.key(), server)] })

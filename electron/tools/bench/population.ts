@@ -12,7 +12,7 @@ export const populationOf = (settings: Record<string, unknown>): Population =>
   createPopulation(completeSettings(settings, '2026-11-20'), placeholderHash)
 
 /**
- * Writes a house with `orders` orders of about two tickets, spread over events that are not sold out.
+ * Writes a venue with `orders` orders of about two tickets, spread over events that are not sold out.
  * @throws Error unless the cluster has all the orders
  */
 export async function writeSoldOrders(connection: Connection, orders: number): Promise<void> {

@@ -53,7 +53,7 @@ const giftMinor = 200_00
 /** The prices that edits switch between. */
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
-/** Puts the house on sale, with room for about `orders` orders, at the format level `level`. */
+/** Puts the venue on sale, with room for about `orders` orders, at the format level `level`. */
 export async function openVenue(
   connection: Connection,
   orders: number,

@@ -80,7 +80,7 @@ function scenario(title: string, needs: string[], isTrusted: boolean): Scenario 
   return { title, needs, worldOf }
 }
 
-/** How a house goes on from one main computer to the next. */
+/** How a venue goes on from one main computer to the next. */
 export const generations: Model = {
   title: 'The generations',
   rules,

@@ -18,7 +18,7 @@ export async function runtimeOf(program: string): Promise<Runtime> {
   return { folder, version: (await readFile(join(folder, 'version'), 'utf8')).trim().replace(/^v/, '') }
 }
 
-/** Only the Electron that package.json names may reach a house. conda-forge's is older, and built for another program. */
+/** Only the Electron that package.json names may reach a venue. conda-forge's is older, and built for another program. */
 export const isForTests = (runtime: Runtime | undefined): boolean =>
   runtime !== undefined && runtime.version !== shippedElectron
 

@@ -47,7 +47,7 @@ describeOnWindows('the installer’s own logic, around the contents of the zip',
     return calls.replaceAll('advfirewall firewall ', '').trim().split('\n')
   }
 
-  /** Restarts the computer, runs the task, and waits for the node. @returns the keeper's process id */
+  /** Restarts the computer, runs the task, and waits for the node. @returns the node agent's process id */
   async function boot(): Promise<number> {
     await windows.restart()
     const xml = await taskDefinition()

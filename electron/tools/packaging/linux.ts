@@ -11,7 +11,7 @@ import { isForTests, packDesktop, type Runtime, shippedElectron } from './deskto
 
 export const sandboxHelper = join(desktopFolder, 'chrome-sandbox')
 
-/** The file that marks a package which no house may get. */
+/** The file that marks a package which no venue may get. */
 export const testMark = 'FOR-TESTS-ONLY.txt'
 
 /** Fills `folder` with everything that a Linux computer needs. It gets the Node and the etcd that the tests run on. */

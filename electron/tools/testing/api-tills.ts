@@ -18,7 +18,7 @@ export interface ApiTill {
   api: string
 }
 
-/** The small house with a till that serves the API, for all tests of the calling file. The books are audited at the end. */
+/** The small venue with a till that serves the API, for all tests of the calling file. The books are audited at the end. */
 export function apiVenue() {
   const started: TestApp[] = []
   const venue = {

@@ -11,7 +11,7 @@ import { quietLog } from './log'
 import { newSale, standing } from './terminal'
 import { smallVenue } from './venue'
 
-/* Trade at the small house, where a standing place costs 15.00. The recital is on day 2, its encore on day 5. */
+/* Trade at the small venue, where a standing place costs 15.00. The recital is on day 2, its encore on day 5. */
 
 const { eventId, floor } = smallVenue
 export const step = () => ({ operationId: newId() })
@@ -66,7 +66,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenu
   await page.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: needsShifts } })
   await drawersWhen(page, now => now.rules.isRequired === needsShifts)
 
-  /** Reads a copy that is built anew, as for a house that has just updated. */
+  /** Reads a copy that is built anew, as for a venue that has just updated. */
   const books = <T>(work: (read: Read) => Promise<T>) =>
     withCopyNow(keys, quietLog, ({ store }) =>
       work((name, n) =>

@@ -8,28 +8,28 @@ export async function newCustomerAt(till: TestTerminal, customer: Omit<NewCustom
   return (await till.customers.create(till.seller, { username: newId(), ...customer })).username
 }
 
-/** Sells any `count` places on the small house's floor for cash. */
+/** Sells any `count` places on the small venue's floor for cash. */
 export function sellStanding({ selling, seller }: TestTerminal, count: number) {
   const expectedMinor = count * smallVenue.floor.adultMinor
   const sale = { orderId: newId(), wanted: standing(count), payments: cash(expectedMinor) }
   return selling.sellAtOnce(seller, { ...sale, expectedMinor })
 }
 
-/** Holds seats of the small house. @returns the sale's ids, and what it costs */
+/** Holds seats of the small venue. @returns the sale's ids, and what it costs */
 export async function holdSeats({ selling, seller }: TestTerminal, ...slots: number[]) {
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(...slots) })
   return { ...sale, amountMinor: slots.length * smallVenue.hall.adultMinor }
 }
 
-/** Sells seats of the small house for cash. @returns the ids for a step on that order */
+/** Sells seats of the small venue for cash. @returns the ids for a step on that order */
 export async function sellSeats(till: TestTerminal, ...slots: number[]) {
   const { amountMinor, ...sale } = await holdSeats(till, ...slots)
   await till.selling.commit(till.seller, { ...sale, payments: cash(amountMinor) })
   return { orderId: sale.orderId, operationId: newId() }
 }
 
-/** The three ways in which somebody gets a seat of the small house. */
+/** The three ways in which somebody gets a seat of the small venue. */
 export function buyingAt({ selling, seller }: TestTerminal) {
   const payments = cash(smallVenue.hall.adultMinor)
   const soon = new Date(Date.now() + 86_400_000).toISOString()

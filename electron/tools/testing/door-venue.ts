@@ -13,7 +13,7 @@ import { venueForEachTest } from './venue-for-each-test'
 
 export type Sold = { orderId: string }
 
-/** For each test of the calling file, the small house an hour before its performance, with a till that can open doors. */
+/** For each test of the calling file, the small venue an hour before its performance, with a till that can open doors. */
 export function doorVenueForEachTest(take: (till: TestTerminal, signer: Signer) => void) {
   const venue = venueForEachTest()
   const { eventId } = smallVenue

@@ -17,7 +17,7 @@ import { Running } from '../../terminal/running'
 
 export type TestDoor = Awaited<ReturnType<typeof startDoor>>
 
-/** An open door with its list read, on a terminal without screens. Its duties have not begun. */
+/** An open door with its list read, on a terminal without screens. Its background jobs have not begun. */
 export async function startDoor(
   terminal: Omit<FollowOptions, 'door'> & { waitMs?: number },
   choice: Partial<DoorChoice>,

@@ -27,8 +27,8 @@ export interface DrawerTill {
 }
 
 /**
- * The small house with the rule "no cash without a shift". Its tills' clocks begin at noon, whenever the test does.
- * Its books are audited at the end.
+ * The small venue with the rule "no cash without a shift". Its tills' clocks begin at noon, whenever the test does. Its
+ * books are audited at the end.
  */
 export async function startDrawerVenue({ isRaised = true } = {}) {
   const cluster = await workerCluster()

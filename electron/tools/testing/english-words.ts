@@ -54,7 +54,7 @@ const english = new Set(
     .filter(word => !german.has(word) && !sameInGerman.includes(word)),
 )
 
-/** The demonstration's own names and descriptions, the longest first. Ids in small letters are not among them. */
+/** The demo's own names and descriptions, the longest first. Ids in small letters are not among them. */
 const ofDemo = textsIn('resources/demo')
   .filter(text => text.length > 3 && /[A-Z ]/.test(text))
   .sort((one, other) => other.length - one.length)

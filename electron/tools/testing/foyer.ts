@@ -38,7 +38,7 @@ export interface Foyer {
   [Symbol.asyncDispose](): Promise<void>
 }
 
-/** A till in the small house with a printer and a card terminal, and pages of guests. It is audited at the end. */
+/** A till in the small venue with a printer and a card terminal, and pages of guests. It is audited at the end. */
 export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown>): Promise<Foyer> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())

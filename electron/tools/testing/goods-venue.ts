@@ -34,7 +34,7 @@ type GoodsVenue = Awaited<ReturnType<typeof startDrawerVenue>> &
     figures(shift?: ShiftMark): Promise<Section | undefined>
   }
 
-/** A house that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */
+/** A venue that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */
 export async function startGoodsVenue({ isRaised = true } = {}): Promise<GoodsVenue> {
   const venue = await startDrawerVenue({ isRaised })
   const { selling } = keyspace.config

@@ -7,7 +7,7 @@ import type { keyspace } from '../../data/keyspace'
 import { startFoyer } from './foyer'
 import { workerCluster } from './worker-cluster'
 
-/** A till that is audited at the end, and the commands `import` and `export` for its house. */
+/** A till that is audited at the end, and the commands `import` and `export` for its venue. */
 export async function startImporting(
   answerOf: (args: string[]) => Promise<{ status: number; out: string[]; err: string[] }>,
   prepare: (keys: Connection) => Promise<unknown>,

@@ -15,7 +15,7 @@ import { workerCluster } from './worker-cluster'
 const hourMs = 3_600_000
 
 interface Sizes {
-  /** The guests of a performance in 26 hours, for whom tomorrow's e-mail is too late. */
+  /** The guests of a performance in 26 hours, for whom tomorrow's email is too late. */
   early: number
   /** The guests of one in three days. */
   later: number
@@ -24,7 +24,7 @@ interface Sizes {
   today: number
 }
 
-/** Cancels two performances in the whole application, and follows the e-mails through a provider with a daily limit. */
+/** Cancels two performances in the whole application, and follows the emails through a provider with a daily limit. */
 export async function expectAllTold({ early, later, perDay, today }: Sizes) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()

@@ -59,7 +59,7 @@ type NoteOptions = Pick<NewMail<string>, 'notAfter' | 'neededBy' | 'terminalId'>
 }
 
 /**
- * A house whose tills only send e-mail, on one clock. Each message is a note to a customer of its own. The house is from
+ * A venue whose tills only send email, on one clock. Each message is a note to a customer of its own. The venue is from
  * an earlier release, so its tills share the password until it is raised.
  */
 export async function openMailVenue() {

@@ -8,7 +8,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 
-/** Gives a house a mail server that is always busy, so that its letters stay in the outbox. */
+/** Gives a venue a mail server that is always busy, so that its letters stay in the outbox. */
 export async function withBusyMailServer(admin: TerminalClient): Promise<AsyncDisposable> {
   const host = '127.0.0.1'
   const listener = createServer(line =>

@@ -28,7 +28,7 @@ interface NotifierRequest extends Pick<SilentTillsOptions, 'shutOut'> {
   hasTimers?: boolean
 }
 
-/** The small house with two tills, two customers and three members of staff, and a time that the test moves on. */
+/** The small venue with two tills, two customers and three members of staff, and a time that the test moves on. */
 export function notifyingVenue() {
   const venue = venueForEachTest()
   let passedMs = 0
@@ -135,7 +135,7 @@ export function notifyingVenue() {
       }
       return Object.assign(death, notifierOf(till, { ...request, connection: { ...till.connection, txn } }))
     },
-    /** The e-mails of notifications as they would go out now, by address. */
+    /** The emails of notifications as they would go out now, by address. */
     async letters() {
       await caughtUp()
       const sources = { ...tills.south, clock }
@@ -149,7 +149,7 @@ export function notifyingVenue() {
       }
       return all.sort((a, b) => a.to.localeCompare(b.to))
     },
-    /** Each notification as `username kind`, and the reader of each e-mail. A key that was written twice counts twice. */
+    /** Each notification as `username kind`, and the reader of each email. A key that was written twice counts twice. */
     async told() {
       const times = <T>(count: number, one: T) => Array.from({ length: count }, () => one)
       const inbox = (await venue.all(keyspace.inbox.prefix())).flatMap(kv => {

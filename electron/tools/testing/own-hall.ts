@@ -13,7 +13,7 @@ export const ownEventId = 'gala'
 
 const adult: Price = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
 
-/** Lets a house store wheelchair places that replace seats, and prices with terms. Call it before a till starts. */
+/** Lets a venue store wheelchair places that replace seats, and prices with terms. Call it before a till starts. */
 export async function allowOwnHalls(keys: Connection): Promise<void> {
   const { level } = keyspace.config
   await keys.txn({

@@ -31,7 +31,7 @@ export interface PrintingTill extends AsyncDisposable {
   dataDir: string
 }
 
-/** A terminal of a house that is on sale, with an admin signed in and a printer that prints tickets by itself. */
+/** A terminal of a venue that is on sale, with an admin signed in and a printer that prints tickets by itself. */
 export async function startPrintingTill(
   more: Partial<PrinterSettings> = {},
   make: Make = {},

@@ -17,7 +17,7 @@ import type { Tender } from '../../services/selling/changes'
 import { placeOf } from '../../services/selling/changes/refunds'
 import { newSale, type TestTerminal } from './terminal'
 
-/* Random trade in three currencies, for the second book-keeper. Each currency has three events, named after it. */
+/* Random trade in three currencies, for the second report check. Each currency has three events, named after it. */
 
 export const currencies = ['EUR', 'CHF', 'JPY']
 const priceTypes = ['adult', 'child', 'carer']
@@ -41,7 +41,7 @@ const articles = currencies.flatMap(currency =>
   })),
 )
 
-/** The writes that put the events, articles, vouchers and gift cards into a house. */
+/** The writes that put the events, articles, vouchers and gift cards into a venue. */
 export function tradingVenue(random: Random) {
   const { event, area, ticketType, voucher, gift, config } = keyspace
   const start = new Date(Date.now() + 400 * 86_400_000).toISOString()

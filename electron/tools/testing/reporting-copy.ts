@@ -6,7 +6,7 @@ import { openStore, type Store } from '../../data/warehouse/store'
 import { caughtUp } from './caught-up'
 import { quietLog } from './log'
 
-/** A reporting copy that is kept in this process, in a house whose days are those of UTC. */
+/** A reporting copy that is kept in this process, in a venue whose days are those of UTC. */
 export interface ReportingCopy extends AsyncDisposable {
   readonly loader: Loader
   readonly store: Store

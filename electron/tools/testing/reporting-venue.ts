@@ -10,7 +10,7 @@ import { startTerminal, type TestTerminal } from './terminal'
 import { openSmallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
 
-/** The small house with one till, and a reporting copy of what it sells. */
+/** The small venue with one till, and a reporting copy of what it sells. */
 export interface ReportingVenue extends AsyncDisposable {
   till: TestTerminal
   /** Waits until all earlier sales are in the reports. */

@@ -31,7 +31,7 @@ export interface RestoringTill {
 }
 
 /**
- * The small house on a node that no till runs, so that any till can be off when a real backup is restored. The tills'
+ * The small venue on a node that no till runs, so that any till can be off when a real backup is restored. The tills'
  * clocks begin at noon. The books are audited at the end.
  */
 export async function startRestoringVenue(floor?: number) {

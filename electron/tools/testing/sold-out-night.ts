@@ -27,7 +27,7 @@ interface Night {
   meanwhile?: (() => Promise<unknown>) | undefined
 }
 
-/** Sells the small house out for each test of the calling file, and gives `take` the till. */
+/** Sells the small venue out for each test of the calling file, and gives `take` the till. */
 export function soldOutNight(take: (till: TestTerminal) => void) {
   const venue = venueForEachTest({ floor: 30 })
   const night: Night = { nowMs: 0, startMs: 0, hallOrderId: '', floorOrderId: '' }

@@ -110,14 +110,14 @@ export async function startTerminal(
   }
 }
 
-/** Seats of the small house, for an adult. */
+/** Seats of the small venue, for an adult. */
 export const seats = (...slots: number[]): Wanted[] =>
   slots.map(slot => {
     const { areaId, ticketType } = smallVenue.hall
     return { pick: 'slot', eventId: smallVenue.eventId, areaId, slot, ticketType, priceType: 'adult' }
   })
 
-/** Any `count` places on the small house's floor. */
+/** Any `count` places on the small venue's floor. */
 export const standing = (count: number): Wanted[] => [
   {
     pick: 'any',

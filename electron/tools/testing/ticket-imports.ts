@@ -11,7 +11,7 @@ import { openDates } from './season-venue'
 const dates = ['play', 'gala', 'next-1', 'next-2']
 const dayMs = 86_400_000
 
-/** For each test of the calling file, a house whose performances have their ids as names. `play` is in a few hours. */
+/** For each test of the calling file, a venue whose performances have their ids as names. `play` is in a few hours. */
 export function ticketImportsForEachTest(
   answerOf: Parameters<typeof startImporting>[0],
   take: (venue: Importing) => void,

@@ -29,7 +29,7 @@ export interface TwoWindows {
   keys: Connection
 }
 
-/** Starts two tills of the small house for each test of the calling file, and audits the books after each test. */
+/** Starts two tills of the small venue for each test of the calling file, and audits the books after each test. */
 export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock: Clock = systemClock) {
   let windows: TwoWindows
   beforeEach(async () => {
@@ -47,7 +47,10 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
     expect(violations).toEqual([])
   })
 
-  /** Moves the performance's start, and waits until both tills know. The house moves to where it is noon, so that no day ends before the start. */
+  /**
+   * Moves the performance's start, and waits until both tills know. The venue moves to where it is noon, so that no day
+   * ends before the start.
+   */
   async function startIn(minutes: number) {
     const { keys, till, other } = windows
     const kv = found(await keys.get(keyspace.event.key(eventId)), 'event', eventId)

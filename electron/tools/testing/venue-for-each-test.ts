@@ -27,7 +27,7 @@ export interface VenueOfTest {
     slot: number,
     areaId?: string,
   ): Promise<(Claim & Pick<KeyValue, 'leaseId' | 'modRevision'>) | undefined>
-  /** The claims of the small house's event, or of one of its areas. */
+  /** The claims of the small venue's event, or of one of its areas. */
   claims(areaId?: string): Promise<(Claim & { slot: number })[]>
   /** A proxy in front of the cluster; its faults end before the terminals do. */
   proxy(): Promise<FaultProxy>
@@ -41,7 +41,7 @@ interface Options {
   ownNode?: boolean
 }
 
-/** Puts the small house on sale in a fresh namespace for each test of the calling file, and audits the books after each test. */
+/** Puts the small venue on sale in a fresh namespace for each test of the calling file, and audits the books after each test. */
 export function venueForEachTest({ floor, audited = true, ownNode = false }: Options = {}) {
   let cluster: TestCluster
   let keys: Connection

@@ -6,14 +6,14 @@ import { keyspace } from '../../data/keyspace'
 /** A day that stays ahead of every test run. */
 const inAWeek = () => new Date(Date.now() + 7 * 86_400_000).toISOString()
 
-/** The small house of the tests: `hall` with two rows of ten seats, and `floor` for standing. */
+/** The small venue of the tests: `hall` with two rows of ten seats, and `floor` for standing. */
 export const smallVenue = {
   eventId: 'recital',
   hall: { areaId: 'hall', ticketType: 'hall', adultMinor: 40_00, childMinor: 20_00 },
   floor: { areaId: 'floor', ticketType: 'floor', adultMinor: 15_00 },
 }
 
-/** Puts the small house on sale, with `floorCapacity` standing places. */
+/** Puts the small venue on sale, with `floorCapacity` standing places. */
 export async function openSmallVenue(connection: Connection, floorCapacity = 200): Promise<void> {
   const { eventId, hall, floor } = smallVenue
   const venueId = 'house'
@@ -111,7 +111,7 @@ export async function openSmallVenue(connection: Connection, floorCapacity = 200
   })
 }
 
-/** Changes a ticket type of the small house past the terminals, as an import or an earlier release may have left it. */
+/** Changes a ticket type of the small venue past the terminals, as an import or an earlier release may have left it. */
 export async function changeTicketType(
   connection: Connection,
   type: string,

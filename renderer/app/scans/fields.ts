@@ -12,7 +12,7 @@ const wanted: Record<string, readonly Recognised['is'][] | undefined> = {
   test: ['test', 'code', 'text', 'other', 'product'],
 }
 
-/** Whether the focused field waits for a gift card or a voucher, and the house has none with this code. */
+/** Whether the focused field waits for a gift card or a voucher, and the venue has none with this code. */
 export const isUnknownCard = ({ is }: Recognised): boolean =>
   focusedField()?.dataset.takesScans === 'known-code' && (is === 'code' || is === 'product')
 

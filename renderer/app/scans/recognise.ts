@@ -3,7 +3,7 @@ import type { Scan } from '../../ui/scanner/bursts'
 import { readingsOf, type Way } from '../../ui/scanner/strokes'
 import { bestOf, longestCode, type Shape } from './shapes'
 
-/** What was scanned: a gift card or voucher of this house, or else what it looks like. */
+/** What was scanned: a gift card or voucher of this venue, or else what it looks like. */
 export interface Recognised {
   is: Shape | 'gift' | 'voucher'
   code: string

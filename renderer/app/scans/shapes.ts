@@ -2,7 +2,7 @@ import { id } from '#shared/base/ids'
 import { isTestTicket, scannedTicket } from '#shared/codes/ticket-code'
 import type { Reading } from '../../ui/scanner/strokes'
 
-/** `T01`; the demonstration has `F01`, and `populate` makes `P1-3`. */
+/** `T01`; the demo has `F01`, and `populate` makes `P1-3`. */
 const terminalId = String.raw`(?:[A-Z]\d{2,}|P\d+-\d+)`
 /** The number of an order, a receipt or an invoice, with all its digits. Half of `T01-000123` must not open order 1. */
 const number = String.raw`${terminalId}-[RI]?\d{6,}`

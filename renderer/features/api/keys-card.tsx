@@ -23,7 +23,7 @@ interface KeysCardProps {
   onRevoked(keyId: string): void
 }
 
-/** The house's keys. */
+/** The venue's keys. */
 export function KeysCard({ keys, unpaid, reading, onChanged, onRevoked }: KeysCardProps) {
   const [editedId, setEditedId] = useState<string>()
   const edited = keys?.find(key => key.keyId === editedId)

@@ -12,7 +12,7 @@ import { ServerCard } from './server-card'
 /** Another till or a command may make a key, and a shop reserves all the time. */
 const readEveryMs = 3_000
 
-/** This till's server, and the house's keys for the API. */
+/** This till's server, and the venue's keys for the API. */
 export function ProgramsPage() {
   const server = useVenueServer()
   const [changes, setChanges] = useState(0)

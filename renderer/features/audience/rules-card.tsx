@@ -37,7 +37,7 @@ function problemsOf(rules: AudienceRules) {
   return Object.fromEntries(wrong.map(name => [name, say[name]]))
 }
 
-/** Sets what guests may hold and reserve at the audience's window. */
+/** Sets what guests may hold and reserve at the kiosk. */
 export function AudienceCard() {
   const [now, setNow] = useState(usualAudienceRules)
   const load = useAction(async () => setNow(await terminal.audienceDesk.rules()))

@@ -24,7 +24,7 @@ export function MissingStrip() {
   const items = [...sales.map(saleItem), ...conflicts.map(conflictItem)]
   const isOnlySales = conflicts.length === 0 && sales.every(({ action }) => !action)
   const mayDecide = mayCall('admin', useUser()?.role)
-  // While the house recovers, nobody sells, and the tills are still reporting.
+  // While the venue recovers, nobody sells, and the tills are still reporting.
   const isRecovering = useTerminal(({ status }) => status?.phase === 'recovering')
   const isAwaited = tills.length > 0 && !isRecovering
   if (items.length === 0 && !isAwaited && !toReenter) return null

@@ -51,7 +51,7 @@ export function Decision(props: DecisionProps) {
   )
 }
 
-/** The reason that the guests' e-mail gives. A house that sends none is not asked. */
+/** The reason that the guests' email gives. A venue that sends none is not asked. */
 function useReason({ sendsMail }: Concerned) {
   const [typed, setTyped] = useState('')
   const field = sendsMail && (

@@ -43,7 +43,7 @@ const asCancelled = (party: ConcernedParty): ConcernedParty => ({
   state: party.keptTickets > 0 && party.state !== 'paying' ? 'being-cancelled' : party.state,
 })
 
-/** A list's rows. The telephone list ends with the waiting list, whose people get no e-mail and have no order's number. */
+/** A list's rows. The telephone list ends with the waiting list, whose people get no email and have no order's number. */
 export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = false }: Concerned): Row[] {
   const listed = (event.cancellation ? parties.map(asCancelled) : parties).filter(party =>
     isOn[list](party, sendsMail),
@@ -83,7 +83,7 @@ export function fitting(sought: string): (party: ConcernedParty) => boolean {
     money.some(({ cardLastFour }) => cardLastFour?.split(' / ').includes(sought))
 }
 
-/** What the house owes now, without the money of tickets that are still valid. */
+/** What the venue owes now, without the money of tickets that are still valid. */
 export function owedOf(concerned: Concerned) {
   const isOwed = ({ state }: MoneyPart) => (concerned.event.cancellation ? state !== 'paid' : state === 'due')
   const parties = concerned.parties

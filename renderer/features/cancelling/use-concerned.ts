@@ -17,7 +17,7 @@ export function useConcerned(eventId: string, everyMs: number) {
   return read
 }
 
-/** The e-mails about a cancellation or a new date are queued within this time. */
+/** The emails about a cancellation or a new date are queued within this time. */
 const queuedWithinMs = 30_000
 
 /** Whether the performance was called off a moment ago, while this page was open. */

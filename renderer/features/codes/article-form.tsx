@@ -20,7 +20,7 @@ import { type Problems, useForm } from '../../ui/use-form'
 const text = codesText.articles
 const { problems: say } = settingsText
 
-/** A new article begins with the tax of the house's tickets. */
+/** A new article begins with the tax of the venue's tickets. */
 function draftOf(edited: Article | undefined) {
   const { tax } = edited ?? useTerminal.getState().welcome?.charges ?? {}
   return {

@@ -25,7 +25,7 @@ export interface VoucherDraft {
 }
 
 const problem = codesText.problems
-/** Groups of four letters in the suggested code. Two suffice: a voucher costs the house a few tickets at most. */
+/** Groups of four letters in the suggested code. Two suffice: a voucher costs the venue a few tickets at most. */
 const groups = 2
 
 export const newVoucher = (): VoucherDraft => ({

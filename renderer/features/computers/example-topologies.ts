@@ -2,7 +2,7 @@ import type { Topology, VenueComputer } from '#shared/computers/topology'
 
 const names = ['Weighroom', 'Foyer', 'Studio', 'Bar', 'Kiosk']
 
-/** A house that sells, with one computer for each entry. They are on, have a vote and reach each other unless told. */
+/** A venue that sells, with one computer for each entry. They are on, have a vote and reach each other unless told. */
 export function topologyOf(
   way: Topology['way'],
   computers: Partial<VenueComputer>[],

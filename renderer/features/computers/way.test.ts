@@ -18,7 +18,7 @@ it.each([
     /only there.*Switch on Foyer.*Studio then takes its place/,
   ],
   [{ ...topologyOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
-])('says the way of house %#, and its next step', (topology, words) => {
+])('says the way of venue %#, and its next step', (topology, words) => {
   expect(`${waySentence(topology)} ${saferSentence(topology)}`).toMatch(words)
 })
 

@@ -9,13 +9,13 @@ export const namesOf = (computers: readonly VenueComputer[]): string[] => comput
 export const votersOf = ({ computers }: Topology): VenueComputer[] =>
   computers.filter(({ role }) => role === 'voter')
 
-/** Whether the house has enough computers to choose between one vote and three. */
+/** Whether the venue has enough computers to choose between one vote and three. */
 export const hasThree = ({ computers }: Topology): boolean =>
   computers.filter(({ keepsData }) => keepsData).length >= 3
 
 export const isWorking = ({ node }: VenueComputer): boolean => node === 'leads' || node === 'follows'
 
-/** Which way the house runs, and what may fail. */
+/** Which way the venue runs, and what may fail. */
 export function waySentence(topology: Topology): string {
   if (topology.way === 'three' && !topology.canSell) return text.way.stopped
   if (topology.way === 'three') return topology.mayFail > 0 ? text.way.three : text.way.short
@@ -24,7 +24,7 @@ export function waySentence(topology: Topology): string {
   return copy ? text.way[copy.isOn ? 'copy' : 'copyOff'](main, copy.name) : text.way.one(main)
 }
 
-/** The one next step that would make the house safer. */
+/** The one next step that would make the venue safer. */
 export function saferSentence(topology: Topology): string {
   // The strip above every screen says what ends a stop.
   if (topology.stop) return ''
@@ -47,7 +47,7 @@ export const isNeeded = (topology: Topology, computer: VenueComputer): boolean =
 
 export type Act = keyof typeof text.acts
 
-/** What an admin can do with a computer now. Only shutting out a thief may stop the house. */
+/** What an admin can do with a computer now. Only shutting out a thief may stop the venue. */
 export function actsFor(topology: Topology, computer: VenueComputer): Act[] {
   if (!topology.isShared || !topology.canSell || computer.isThroughFirst) return []
   const { role, keepsData, isOn, isThis } = computer

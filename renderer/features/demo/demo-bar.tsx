@@ -23,7 +23,7 @@ import { SecondCashierSwitch } from './second-cashier-switch'
 const dropFocus = ({ detail, target }: MouseEvent) =>
   detail > 0 && target instanceof Element && target.closest('button')?.blur()
 
-/** Stands above every screen of the demonstration: one click changes the role, and a switch lets a second cashier sell. */
+/** Stands above every screen of the demo: one click changes the role, and a switch lets a second cashier sell. */
 export function DemoBar({ user, users }: { user: SessionUser; users: readonly DemoUser[] }) {
   return (
     <section

@@ -17,7 +17,7 @@ type ShiftParams = Record<'day' | 'number' | 'drawer', string>
 const markIn = ({ day, number, drawer }: ShiftParams): ShiftMark | undefined =>
   shiftMark.safeParse({ day, number: Number(number), drawer: Number(drawer) }).data
 
-/** The house's drawers at the left, and beside them one drawer, its count, or a closed shift. */
+/** The venue's drawers at the left, and beside them one drawer, its count, or a closed shift. */
 export function DrawerScreen() {
   const venue = useDrawers()
   const user = useUser()

@@ -12,7 +12,7 @@ import { useDraft } from '../settings/parts/use-draft'
 
 const text = drawerText.rules
 
-/** Sets how the house handles its cash. */
+/** Sets how the venue handles its cash. */
 export function DrawersCard() {
   const drawers = useDrawers()
   return drawers && <RulesCard now={drawers.rules} currency={drawers.currency} />

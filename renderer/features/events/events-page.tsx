@@ -15,7 +15,7 @@ import { useEventList, type Which } from './use-event-list'
 const text = eventsText
 const kinds: readonly Which[] = ['coming', 'drafts', 'over']
 
-/** Every event of the house. The list of upcoming events is live. */
+/** Every event of the venue. The list of upcoming events is live. */
 export function EventsPage() {
   const { which, wanted } = useListed()
   const [, navigate] = useLocation()

@@ -30,7 +30,7 @@ export function licenceFor(choices: EventChoices, { plan, details }: EventDraft)
 export const publishedIn = ({ plans }: EventChoices, id: LayoutId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.isPublished)
 
-/** The draft of a new event: on `layout`, else in the house's hall if it has only one. */
+/** The draft of a new event: on `layout`, else in the venue's hall if it has only one. */
 export function firstDraft(choices: EventChoices, layout?: LayoutId): EventDraft {
   const published = choices.plans.filter(plan => plan.isPublished)
   const isOneHall = new Set(published.map(plan => plan.hallId)).size === 1

@@ -9,7 +9,7 @@ import { cellLooks, type TicketFieldsProps, TicketRow } from './ticket-row'
 export function PriceGrid({ draft, choices, problems, made, onDraft }: TicketFieldsProps) {
   const { tickets } = draft
   const setTickets = (next: TicketDraft[]) => onDraft({ ...draft, tickets: next })
-  // A price type that is new gets the next position of the house's list.
+  // A price type that is new gets the next position of the venue's list.
   const order = [...new Set([...choices.priceTypes, ...draft.columns].map(({ priceType }) => priceType))]
   const columns = order.flatMap(id => draft.columns.find(({ priceType }) => priceType === id) ?? [])
   return (

@@ -42,7 +42,7 @@ export function kindFrom({ name, rule, count }: KindDraft, others: readonly List
   return { priceType, name: name.trim(), ...(rule !== 'each' && { [rule]: typedCount(count) }) }
 }
 
-/** The key of the price type at this position of the house's list. */
+/** The key of the price type at this position of the venue's list. */
 export const keyAt = (position: number): string | undefined =>
   position < keys ? `F${position + 1}` : undefined
 
@@ -50,7 +50,7 @@ export const keyAt = (position: number): string | undefined =>
 export const ruleOf = ({ party, fromCount }: ListEntry): string | undefined =>
   party ? text.party(party) : fromCount ? text.fromCount(fromCount) : undefined
 
-/** The price types of some tickets, each once, in the order of the house's list. */
+/** The price types of some tickets, each once, in the order of the venue's list. */
 export function kindsOf(
   tickets: readonly { prices: readonly PriceKind[] }[],
   listed: readonly PriceKind[],

@@ -4,7 +4,7 @@ import { askedAs } from './asked-as'
 import { type Part, parts, spotAt } from './manual'
 
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
-/** Other houses' words for what the manual calls by one name. */
+/** Other venues' words for what the manual calls by one name. */
 const synonyms = new Map(
   Object.entries({
     comp: 'complimentary',

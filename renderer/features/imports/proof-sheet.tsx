@@ -16,7 +16,7 @@ export const differs = ({ old, new: now }: ProofRow): boolean =>
 const lacksTickets = ({ old, new: now, changedHere }: ProofRow) =>
   old.tickets > now.tickets + changedHere.tickets
 
-/** Each performance's tickets in the file, beside those that the house has of them. */
+/** Each performance's tickets in the file, beside those that the venue has of them. */
 export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
   if (rows.length === 0) return null
   function save() {

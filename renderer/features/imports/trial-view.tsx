@@ -19,7 +19,7 @@ import { useRun } from './use-run'
 
 export interface Outcome {
   said: string
-  /** For tickets: what the house has of the file, read after the import. */
+  /** For tickets: what the venue has of the file, read after the import. */
   proof?: ProofRow[] | undefined
 }
 
@@ -57,7 +57,7 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: TrialViewPro
   const arePerformances = understood?.found.kind === 'events'
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
   const aside = asideOf(run?.verdicts?.fates ?? [])
-  // Until the seller is known, the house would judge the rows by a guess.
+  // Until the seller is known, the venue would judge the rows by a guess.
   const verdicts = understood?.questions.some(own => own.id === 'seller' && own.isOpen)
     ? undefined
     : run?.verdicts

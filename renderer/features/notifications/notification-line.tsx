@@ -19,7 +19,7 @@ const unfocused = {
 } as const
 
 /**
- * The newest unread notification, as one line over the house's name; in a narrow window, along the top edge. It moves
+ * The newest unread notification, as one line over the venue's name; in a narrow window, along the top edge. It moves
  * nothing, and keeps away from the sale.
  */
 export function NotificationLine() {

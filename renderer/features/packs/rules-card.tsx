@@ -12,7 +12,7 @@ const text = laterText.packsText.rules
 const optionsOf = (numbers: number[], label: (n: number) => string) =>
   [...new Set(numbers)].map(n => ({ value: String(n), label: label(n) }))
 
-/** The house's rules for packs. Each change is saved at once. */
+/** The venue's rules for packs. Each change is saved at once. */
 export function RulesCard({ pack: { rules, tills } }: { pack: PackState }) {
   const { minutesBefore, blanks: manualTickets, prints, notWindows } = rules
   const { state, run } = useAction(

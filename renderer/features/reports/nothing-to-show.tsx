@@ -21,7 +21,7 @@ export function NothingToShow(props: {
   const [path, navigate] = useLocation()
   const wider = isOfNow ? undefined : widerThan(period)
   const { productionId, eventId, eventType, ...whole } = asked
-  // "Nobody is owed money" must not pass for the whole house.
+  // "Nobody is owed money" must not pass for the whole venue.
   const isNarrowed = Boolean(productionId || eventId || eventType)
   return (
     <div role="status" className="grid grow place-content-center justify-items-center gap-1 text-center">

@@ -60,7 +60,7 @@ import { typedNext, typedTender } from './tender/cash'
 
 export const canChange = () => sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
 
-/** A price key, such as F1: one ticket more or less, or the price of the next seat in a house with numbered seats. */
+/** A price key, such as F1: one ticket more or less, or the price of the next seat in a venue with numbered seats. */
 export function pressPrice(index: number, away: boolean): void {
   const choice = currentChoice()
   const key = choice?.keys[index]

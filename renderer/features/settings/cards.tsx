@@ -9,7 +9,7 @@ import { VenueCard } from './venue-card'
 
 export { LanguagesCard } from './languages-card'
 
-/** The house's card, on the settings that its page has read. */
+/** The venue's card, on the settings that its page has read. */
 export function VenueSection() {
   const read = use(ReadSettings)
   return (

@@ -15,7 +15,7 @@ const draftOf = (stored: VenueLanguages) => ({
   lines: Object.fromEntries(languages.map(language => [language, linesOf(stored.names, language)])),
 })
 
-/** The languages of the house's books and tickets, and its own names in each. */
+/** The languages of the venue's books and tickets, and its own names in each. */
 export function LanguagesCard() {
   const stored = useTerminal(state => state.welcome?.languages ?? allEnglish)
   const { draft, seen, isDirty, set, forget } = useDraft('languages', draftOf(stored))

@@ -40,7 +40,7 @@ const noVenue: VenueSettings = {
   businessDayStartsAt: usualDayStart,
 }
 
-/** Sets the house's printed details, time zone, business day and currency. */
+/** Sets the venue's printed details, time zone, business day and currency. */
 export function VenueCard({
   now,
   onSaved,
@@ -56,7 +56,7 @@ export function VenueCard({
     forget()
   })
   const takesPostcode = useTerminal(({ welcome }) => welcome?.isSwitchedOn !== false)
-  // A new house's currency follows its time zone, until somebody chooses one.
+  // A new venue's currency follows its time zone, until somebody chooses one.
   const [isCurrencyChosen, setCurrencyChosen] = useState(false)
   const zone = draft.timeZone === seen.timeZone ? seen.timeZone : typedTimeZone(draft.timeZone)
   const usualCurrency = zone !== seen.timeZone && zone ? currencyOfTimeZone(zone) : undefined

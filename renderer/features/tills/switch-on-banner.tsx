@@ -9,7 +9,7 @@ import { useAction } from '../../ui/use-action'
 
 const text = tillsText.switchOn
 
-/** Asks an admin of an updated house once whether to raise its level. */
+/** Asks an admin of an updated venue once whether to raise its level. */
 export function SwitchOnBanner() {
   const version = useTerminal(({ welcome }) => welcome?.version)
   const storageName = `ticketcd.asked-to-switch-on.${version}`

@@ -25,7 +25,7 @@ it('counts a show after midnight and a running festival as today’s', () => {
   ])
 })
 
-it('stays with the evening after midnight, unless the house was dark', () => {
+it('stays with the evening after midnight, unless the venue was dark', () => {
   const [before, after] = [dayNumber('2026-11-20'), dayNumber('2026-11-21')]
   const days = [[evening, next], [late, next], [next]].map(all =>
     todayOf(all, before, after, ms => momentOf(ms).day),

@@ -11,7 +11,7 @@ const choices = [15, 30, 60, 120, 240, 720, 1_440, 2_880]
 const inWords = (minutes: number) =>
   minutes % 60 === 0 ? text.lastsHours(minutes / 60) : text.lastsMinutes(minutes)
 
-/** How long the house's offers last. A manager can change it. */
+/** How long the venue's offers last. A manager can change it. */
 export function OfferTime({ minutes }: { minutes: number }) {
   const { state, run } = useAction(async (wanted: string) => {
     await terminal.waiting.setOfferTime({ minutes: Number(wanted) })

@@ -84,7 +84,7 @@ function problemsOf(draft: Draft, entries: readonly WaitingListRow[], isKnown: b
   }
 }
 
-/** Takes a wish. Somebody whom the house does not know yet becomes a customer. */
+/** Takes a wish. Somebody whom the venue does not know yet becomes a customer. */
 export function WaitingListForm(props: {
   eventId: string
   list: WaitingList

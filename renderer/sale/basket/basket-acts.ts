@@ -96,7 +96,7 @@ export function createBasketActs(options: BasketActsOptions) {
         till.setState(nextCustomer)
         if (wasLost) notify({ tone: 'warn', ...tillText.isPutAside(customerName) })
       }),
-    /** Ends the basket with a step that gives its places to the house. @returns the places that it had */
+    /** Ends the basket with a step that gives its places to the venue. @returns the places that it had */
     giveToHouse: (send: (ids: { basketId: string; operationId: string }) => Promise<unknown>) =>
       alone(async () => {
         const basketId = await held()

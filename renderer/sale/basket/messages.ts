@@ -30,7 +30,7 @@ export interface PlacesOptions {
   notify: (notice: Notice | undefined) => void
   /** Free seats to offer instead of a taken seat, the nearest first. */
   nearest: (gone: PlaceId) => NearSeat[]
-  /** The house's time zone. */
+  /** The venue's time zone. */
   timeZone: () => string
   /** Whether so few places are left that the picks must be held at once. */
   areFewLeft: (picks: readonly Picked[]) => boolean

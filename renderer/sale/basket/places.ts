@@ -44,7 +44,7 @@ export function createPlaces(options: PlacesOptions) {
       return hold(wanted, [], undefined, tell, holdingTheFree(options, taken))
     },
 
-    /** Holds blocked places. `unblock` sends the step that takes them from the house into the basket with these ids. */
+    /** Holds blocked places. `unblock` sends the step that takes them from the venue into the basket with these ids. */
     holdBlocked(
       seats: readonly SeatChoice[],
       unblock: (ids: { basketId: string; orderId: string }) => Promise<Basket>,

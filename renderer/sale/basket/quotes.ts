@@ -70,7 +70,7 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
       till.setState(({ underWay }) => ({ underWay: underWay + 1 }))
       try {
         const { discounts } = await selling.quote({ basketId, vouchers: [...vouchers, code] })
-        // Store the code in the house's own spelling.
+        // Store the code in the venue's own spelling.
         till.setState(now => ({ vouchers: [...new Set([...now.vouchers, discounts.at(-1)?.code ?? code])] }))
         await renew()
       } finally {

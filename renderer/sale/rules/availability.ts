@@ -34,7 +34,7 @@ export function eventAvailability(event: Places & { status: EventStatus }): Avai
   return event.status === 'on-sale' ? placesAvailability(event) : 'closed'
 }
 
-/** The part of the house that is gone, from 0 to 1. */
+/** The part of the venue that is gone, from 0 to 1. */
 export function fullness({ capacity, left }: Places): number {
   return capacity > 0 ? Math.min(1, Math.max(0, 1 - left / capacity)) : 1
 }

@@ -3,7 +3,7 @@ import { heldPlace, heldSeat, picked } from '../../testing/tickets'
 import { billOf, countByPriceType, labelOf, numbersInWords, seatNumber } from './bill'
 
 describe('billOf', () => {
-  it('puts the house’s fee on every ticket that costs anything, and says how much tax is in it', () => {
+  it('puts the venue’s fee on every ticket that costs anything, and says how much tax is in it', () => {
     const charges = {
       fee: { name: 'Counter fee', perTicketMinor: 150, currency: 'EUR' },
       tax: { name: 'VAT', basisPoints: 1_000 },
@@ -15,7 +15,7 @@ describe('billOf', () => {
     expect(bill.taxes).toMatchObject([{ amountMinor: expect.any(Number) }])
   })
 
-  it('gives the tickets of a production its own tax and fee, beside those of the house', () => {
+  it('gives the tickets of a production its own tax and fee, beside those of the venue', () => {
     const fee = { name: 'Fee', perTicketMinor: 2_00, currency: 'EUR' }
     const gala = { tax: { name: 'VAT', basisPoints: 500 }, fee: { ...fee, perTicketMinor: 3_50 } }
     const charges = { fee, tax: { name: 'VAT', basisPoints: 2_000 }, productions: { gala } }

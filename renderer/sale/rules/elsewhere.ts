@@ -20,10 +20,10 @@ export interface Elsewhere extends TicketRequest {
 const mostOffered = 3
 
 /**
- * Finds alternatives to a wish: all of it, or else the missing part, in another zone; standing places; or fewer seats
- * in the same zone. Offers only ticket types that have the wish's price types.
+ * Finds alternatives to a wish: all of it, or else the missing part, in another zone; standing places; or fewer seats in
+ * the same zone. Offers only ticket types that have the wish's price types.
  * @param own places that the basket already has, which count as the wish's first tickets
- * @param together offer only zones where everybody sits in one part of the house
+ * @param together offer only zones where everybody sits in one part of the venue
  */
 export function elsewhere(
   { inventory, offers }: { inventory: PlannedInventory; offers: readonly Offer[] },

@@ -212,7 +212,7 @@ export function ordinarySeatsNotice(lacking: number, elsewhere: readonly Elsewhe
   return { tone: 'warn', ...tillText.ordinarySeats, others: elsewhereOffers(elsewhere), lacking }
 }
 
-/** A party sits in several parts of the house. `together`: zones with one part that has room for all. */
+/** A party sits in several parts of the venue. `together`: zones with one part that has room for all. */
 export function partedNotice(count: number, patches: number, together: readonly Elsewhere[]): Notice {
   const { what, next, nowhere } = tillText.parted(count, patches)
   const others = elsewhereOffers(together.filter(({ is }) => is === 'all'))

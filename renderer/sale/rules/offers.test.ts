@@ -81,12 +81,12 @@ describe('chosenOffer', () => {
 
 describe('priceKeys', () => {
   const student = { priceType: 'student', name: 'Student', priceMinor: 100 }
-  it('puts a price type on the same key for every ticket type of the house', () => {
+  it('puts a price type on the same key for every ticket type of the venue', () => {
     const types = [ticket('a', 1), ticket('b', 2, { prices: [student, ...ticket('b', 2).prices] })]
     const offers = offersOf({ event, ticketTypes: types }, before)
     expect(priceKeys(offers).map(key => key.priceType)).toEqual(['adult', 'child', 'student'])
   })
-  it('keeps them there when the house has more than there are keys', () => {
+  it('keeps them there when the venue has more than there are keys', () => {
     const many = (type: string, rank: number) =>
       ticket(type, rank, {
         prices: Array.from({ length: 5 }, (_, n) => ({ priceType: `${type}${n}`, name: 'x', priceMinor: 1 })),
@@ -129,7 +129,7 @@ describe('placesOf', () => {
   })
 })
 
-describe('the house’s list of price types', () => {
+describe('the venue’s list of price types', () => {
   const listed = ['student', 'child', 'senior'].map(priceType => ({ priceType, name: priceType }))
   it('keeps a key free for a price type that this event lacks, and puts those that it does not list last', () => {
     expect(priceKeys(offersOf({ event, ticketTypes: [ticket('a', 1)] }, before), listed)).toEqual([

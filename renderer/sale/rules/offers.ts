@@ -10,7 +10,7 @@ export interface Offer {
   whyNot: ReturnType<typeof whyNotOnSale>
 }
 
-/** The ticket types of a house, in display order. */
+/** The ticket types of a venue, in display order. */
 export function offersOf(
   venue: Pick<Inventory, 'event' | 'ticketTypes'>,
   nowMs: number,
@@ -52,7 +52,7 @@ export interface PriceKey extends Pick<Price, 'priceType' | 'name'> {
 }
 
 /**
- * The price types in key order: F1 to F8, then those shown in a list. The house's list gives the order, so that a price
+ * The price types in key order: F1 to F8, then those shown in a list. The venue's list gives the order, so that a price
  * type has the same key in every zone and every event. Price types that the list lacks follow it.
  */
 export function priceKeys(offers: readonly Offer[], listed: Inventory['priceTypes'] = []): PriceKey[] {

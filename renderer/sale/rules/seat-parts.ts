@@ -6,7 +6,7 @@ import type { PlannedInventory } from '../../stores/inventory'
 import type { PlaceId } from './places'
 
 /**
- * The seated parts of a house, as input for the best-seats rule.
+ * The seated parts of a venue, as input for the best-seats rule.
  * @param own places that count as free, because this customer holds them
  * @param unwanted places that count as taken, whatever their state
  */

@@ -36,7 +36,7 @@ describe('what a seat looks like', () => {
     expect([...boardOf(view()).looks]).toEqual([free, other, gone, gone, blocked, free, free, free])
   })
 
-  it('shows ours, asked and unknown above what the house says', () => {
+  it('shows ours, asked and unknown above what the venue says', () => {
     const { looks } = boardOf(
       view({
         ours: [{ areaId: 'stalls', slot: 1 }],
@@ -68,7 +68,7 @@ describe('what changed', () => {
     expect(board.takeChanged()).toEqual([])
   })
 
-  it('gives a seat back its state in the house when nobody marks it any more', () => {
+  it('gives a seat back its state in the venue when nobody marks it any more', () => {
     const board = boardOf(view({ ours: [{ areaId: 'stalls', slot: 0 }] }), view())
     expect(board.looks[0]).toBe(look.free)
   })

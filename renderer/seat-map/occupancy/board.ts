@@ -9,7 +9,7 @@ interface Places {
 }
 
 /**
- * The current look of every seat in a house. An update's cost depends on the size of the change, not of the house.
+ * The current look of every seat in a venue. An update's cost depends on the size of the change, not of the venue.
  * Listeners are called after every change; the painter fetches the seats that changed since it last asked.
  */
 export interface Board {
@@ -55,7 +55,7 @@ const pieceLength = 512
 
 export function createBoard(plan: Plan): Board {
   const looks = new Uint8Array(plan.count).fill(look.gone)
-  /** The looks from the house's feed alone, without the seats that this page holds, requests or awaits. */
+  /** The looks from the venue's feed alone, without the seats that this page holds, requests or awaits. */
   const venue = new Uint8Array(plan.count).fill(look.gone)
   const views: (AreaView | undefined)[] = plan.areas.map(() => undefined)
   const zones = plan.zones.map(() => ({ capacity: 0, left: 0 }))
@@ -186,7 +186,7 @@ export function createBoard(plan: Plan): Board {
   }
 }
 
-/** The looks that override those from the house's feed. Later layers win. */
+/** The looks that override those from the venue's feed. Later layers win. */
 function overridesOf(
   plan: Plan,
   { overdue = [], returning = [], ours, asked, unknown }: MapView,

@@ -2,7 +2,7 @@ import type { Inventory, InventoryArea } from '#shared/events/contract'
 import type { Place } from '#shared/orders/order'
 import { slotState } from '#shared/selling/occupancy'
 
-/** How a seat is drawn. Small numbers, so that a house of them is one byte array. */
+/** How a seat is drawn. Small numbers, so that a venue of them is one byte array. */
 export const look = {
   free: 0,
   /** In the basket on this screen. */
@@ -28,7 +28,7 @@ export type Look = (typeof look)[keyof typeof look]
 /** Who has the slots of one area. */
 export type AreaView = Pick<InventoryArea, 'area' | 'states' | 'holders' | 'blocks'>
 
-/** What decides the looks of a house besides the places' own states. All places are of this event. */
+/** What decides the looks of a venue besides the places' own states. All places are of this event. */
 export interface MapView {
   areas: readonly AreaView[]
   /** In the basket of this screen. */

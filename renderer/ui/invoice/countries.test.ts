@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { countryOfTimeZone } from '#shared/base/countries'
 
-it('knows the country of a house by its clock', () => {
+it('knows the country of a venue by its clock', () => {
   expect(countryOfTimeZone('Europe/Dublin')).toBe('IE')
   expect(countryOfTimeZone('Europe/Vienna')).toBe('AT')
   expect(countryOfTimeZone('UTC')).toBe('')

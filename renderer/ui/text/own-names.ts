@@ -8,7 +8,7 @@ export function setOwnNames(names: readonly OwnName[]): void {
   ownWord = namesIn(language, names)
 }
 
-/** A stored name or seat label in this page's language: `Stalls` is `Parkett` if the house says so. */
+/** A stored name or seat label in this page's language: `Stalls` is `Parkett` if the venue says so. */
 export function named(stored: string): string {
   const { placeText } = catalogue
   const seat = seatOf(stored)

@@ -141,7 +141,7 @@ describe('the sentence for a refusal', () => {
     }
   })
 
-  it('names a performance with its date, by the clock of the house', () => {
+  it('names a performance with its date, by the clock of the venue', () => {
     setRefusalTimeZone('Europe/Berlin')
     const data = { name: 'Hamlet', start: '2026-11-20T18:30:00Z', reason: 'cancelled' as const }
     expect(refusalSentence(new Refusal('NOT_ON_SALE', data)).what).toBe(

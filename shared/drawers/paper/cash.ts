@@ -56,7 +56,7 @@ export function cashSections(
   return [...section(text.cash, lines), ...section(text.pieces, pieceLines(count, currency, writer))]
 }
 
-/** Whether cash moved the other way than its kind of movement takes it. An organiser's may do so by itself. */
+/** Whether cash moved the other way than its kind of movement takes it. A promoter's may do so by itself. */
 function isReversal({ drawer }: Shift, { kind, amountMinor }: Section['movements'][number]): boolean {
   if (kind === 'promoter' || !(kind in movementWays)) return false
   const { from, to } = movementWays[kind as MadeKind]

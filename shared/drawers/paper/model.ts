@@ -11,13 +11,13 @@ export type PaperSubject =
   | { is: 'provisional'; count: ProvisionalCount; currency: string }
   | { is: 'slip'; movement: Movement }
 
-/** The words of one language, and what the house calls its people and things. */
+/** The words of one language, and what the venue calls its people and things. */
 export interface PaperWords
   extends Pick<Catalogue, 'drawerPaperText' | 'paperNumbersText' | 'methodWords' | 'format'> {
   timeZone: string
   /** The names of the staff, by username. */
   people: Readonly<Record<string, string>>
-  /** The house's word for the name of an event or a price. */
+  /** The venue's word for the name of an event or a price. */
   named(stored: string): string
 }
 

@@ -70,7 +70,7 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
   ])
 }
 
-/** The house owes the tax that its receipts show. Their roundings are named, so that the sum can be checked. */
+/** The venue owes the tax that its receipts show. Their roundings are named, so that the sum can be checked. */
 export const taxSections = ({ taxes }: Section, { text, amount, money }: Writer): PaperSection[] =>
   section(
     text.tax,
@@ -143,7 +143,7 @@ function performanceLines(rows: Ticket[], label: Closing['labels'][string] | und
   return [name, ...start, ...lines]
 }
 
-/** By how much the house's debt on gift cards has grown. Paying with a card lowers it. */
+/** By how much the venue's debt on gift cards has grown. Paying with a card lowers it. */
 export function giftSections(figures: Section, { text, tally, total }: Writer): PaperSection[] {
   const cards = giftCards(figures)
   const paid = figures.money

@@ -79,7 +79,7 @@ export interface Rejection {
   line?: number | undefined
 }
 
-/** The names of things that a file leaves unnamed, in the house's language. */
+/** The names of things that a file leaves unnamed, in the venue's language. */
 export interface Names {
   section: string
   zone: string

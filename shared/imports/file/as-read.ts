@@ -137,7 +137,7 @@ interface Trial {
   money: Money
 }
 
-/** The first entries of one fate. Below each stands what the house has now, if that reads differently. */
+/** The first entries of one fate. Below each stands what the venue has now, if that reads differently. */
 export function linesWith(fate: Fate, { found, verdicts, venue, words, money }: Trial): string[] {
   const here = new Map(verdicts.here.map(own => [own.n, own]))
   const lineOf = (entry: Entry) =>
@@ -196,13 +196,13 @@ function differingFields(said: Entry, had: Entry) {
   return unshownFields.filter(field => one?.[field] !== undefined && one[field] !== other?.[field])
 }
 
-/** The purposes for which the house keeps its own answer, against the file's. */
+/** The purposes for which the venue keeps its own answer, against the file's. */
 function outweighed(said: Entry, kept: Entry) {
   const [theirs, ours] = [said, kept].map(own => ('consents' in own ? own.consents : undefined))
   return purposes.filter(own => theirs?.[own] && theirs[own].isGiven !== ours?.[own]?.isGiven)
 }
 
-/** What the names of a file's prices stand for. Empty if they are the house's. */
+/** What the names of a file's prices stand for. Empty if they are the venue's. */
 export function takenAsText({ takenAs }: Verdicts, words: Words): string {
   const pairs = Object.entries(takenAs).map(pair => pair.join(' → '))
   return pairs.length > 0 ? words.takenAs(firstOf(pairs, 40)) : ''

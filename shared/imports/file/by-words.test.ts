@@ -34,7 +34,7 @@ it.each(['Face value,Price paid', 'List price,Sold price', 'Price,Charged'])(
   },
 )
 
-it('asks about a row that holds seats for the house', () => {
+it('asks about a row that holds seats for the venue', () => {
   expect(read(['Event,Seat,Name,Price', 'Salt Road,F1,House seats,0']).asked['status:house-seats']).toBe(
     'open',
   )

@@ -9,8 +9,8 @@ type Listed = Entry<'events'>
 type Dated = Pick<Listed, 'name' | 'start'>
 
 /**
- * Without an id, only the manager knows whether a performance that the house lacks is one of the house's with another name,
- * time or day. If she says so, the entry gets that one's `eventId`.
+ * Without an id, only the manager knows whether a performance that the venue lacks is one of the venue's with another
+ * name, time or day. If she says so, the entry gets that one's `eventId`.
  */
 export function askAboutChanges(entries: readonly Listed[], reading: Reading): void {
   const { performances, layouts, timeZone, nowMs } = reading.venue

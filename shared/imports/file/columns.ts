@@ -92,7 +92,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   for (const [n, field] of match.entries())
     if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDate) > 0.6) match[n] = 'start'
   for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [Field, (cell: string) => boolean][]) {
-    // `Address` may be the e-mail's, and `Start` only a time.
+    // `Address` may be the email's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (own: string, n: number) =>
       own === misled &&

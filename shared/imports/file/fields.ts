@@ -199,7 +199,7 @@ export const neededFields: { [K in Kind]: Field<K>[][] } = {
   vouchers: [['code'], ['discount', 'percent', 'setPrice']],
 }
 
-/** The house's own export has each state as the house has it, whatever the notes say. */
+/** The venue's own export has each state as the venue has it, whatever the notes say. */
 export const ownSystem = 'TickETCD Box Office'
 
 /** A system is known by a heading that only it writes. */

@@ -8,9 +8,9 @@ import { performanceOf, placeText } from './tickets/names'
 import { dated } from './tickets/performances'
 import type { Understood } from './understand'
 
-/* What a file comes to, once the house has said what it can take. */
+/* What a file comes to, once the venue has said what it can take. */
 
-/** The file with the prices that the house gives its tickets. */
+/** The file with the prices that the venue gives its tickets. */
 export function asPriced(understood: Understood, verdicts: Verdicts | undefined): Understood {
   const { found } = understood
   if (found.kind !== 'tickets' || !verdicts?.priced.length) return understood
@@ -22,7 +22,7 @@ export function asPriced(understood: Understood, verdicts: Verdicts | undefined)
   return { ...understood, found: { ...found, entries } }
 }
 
-/** The rows that cannot be read, and those that the house refuses, by their lines. */
+/** The rows that cannot be read, and those that the venue refuses, by their lines. */
 export function rejectedOf(
   { found, lines, rejected }: Understood,
   { refused }: Verdicts,
@@ -39,7 +39,7 @@ export function rejectedOf(
   return [...rejected, ...byVenue].sort((a, b) => a.line - b.line)
 }
 
-/** The house's tickets that the file lacks. It may have those of an order whose row cannot be read. */
+/** The venue's tickets that the file lacks. It may have those of an order whose row cannot be read. */
 export function unlistedOf(
   { rejected }: Understood,
   { unlisted }: Pick<Verdicts, 'unlisted'>,
@@ -57,7 +57,7 @@ const worthOf = ({ tickets, state }: Entry<'tickets'>) =>
 export function totalOf({ found }: Understood, { fates }: Verdicts): Record<string, number> | undefined {
   if (found.kind !== 'gift-cards' && found.kind !== 'tickets') return undefined
   const total: Record<string, number> = {}
-  // A gift card that the house has with another balance adds nothing.
+  // A gift card that the venue has with another balance adds nothing.
   for (const [n, entry] of found.entries.entries())
     if (found.kind === 'gift-cards' ? comesIn(fates[n] ?? 'new') : fates[n] !== 'refused')
       total[entry.currency] =
@@ -79,17 +79,17 @@ const tallyOf = (prices: readonly number[]): Tally => ({ tickets: prices.length,
 
 type Column = 'old' | 'new' | 'changedHere'
 
-/** One performance's tickets in the file, and those of them that the house has. */
+/** One performance's tickets in the file, and those of them that the venue has. */
 export interface ProofRow {
   performance: string
   currency: string
   old: Tally
   new: Tally
-  /** Of those that the house lacks, the ones that it has exchanged or refunded. */
+  /** Of those that the venue lacks, the ones that it has exchanged or refunded. */
   changedHere: Tally
 }
 
-/** @param isHad whether a fate counts for the house. Before an import, those that will be written do. */
+/** @param isHad whether a fate counts for the venue. Before an import, those that will be written do. */
 export function proofOf(
   { found, rejected }: Understood,
   { fates, here }: Verdicts,
@@ -126,7 +126,7 @@ export function proofOf(
     const isElsewhere = had !== undefined && had.performance !== entry.performance
     if (isHad(fate) && !isElsewhere) add(of, 'new', sale)
     else if (had) {
-      // Of a party that was changed here, the house may still have a part.
+      // Of a party that was changed here, the venue may still have a part.
       const isLeft = !isElsewhere && had.state !== 'cancelled' && !had.isExchanged
       const left = isLeft ? had.tickets.slice(0, sale.tickets) : []
       add(of, 'new', tallyOf(left.map(own => own.priceMinor)))

@@ -125,7 +125,7 @@ export const answersTo = {
   'final-for': ['all', 'next'],
   'each-payment': ['payments', 'tickets'],
   unsold: ['leave-out', 'sold'],
-  /* These have further answers, which name something of the house. */
+  /* These have further answers, which name something of the venue. */
   hall: ['none'],
   seller: ['before'],
   performance: ['none', 'make'],
@@ -221,7 +221,7 @@ export interface Question {
   key: string
   about?: string | undefined
   answers: readonly string[]
-  /** The words for those answers that name something of the house. */
+  /** The words for those answers that name something of the venue. */
   labels: Record<string, string>
   answer: string
   /** For a row that is not on the plan: the plan's areas, and the numbers of the seats that wait for a row. */

@@ -137,7 +137,7 @@ export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
           isCancelled: true as const,
         }
       }
-      // The house's own export has both of these columns, and no voucher with a limit.
+      // The venue's own export has both of these columns, and no voucher with a limit.
       const name = row.has('percent') && row.has('setPrice') ? '' : (row.text('name') ?? '')
       const discount = discountIn(row, reading)
       const named = [name, ...row.all('notes')].filter(

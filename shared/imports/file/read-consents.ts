@@ -93,7 +93,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
       .sort()
       .at(-1)
   }
-  // The house's own export has each answer as the house has it, whatever the notes say.
+  // The venue's own export has each answer as the venue has it, whatever the notes say.
   const notes = row.has('presentersSource')
     ? []
     : [

@@ -103,7 +103,7 @@ it('reads a further price that it has written, and takes a note for a no beside 
 })
 
 it.each(['TBC', 'TBA', 'POA', 'Pay what you can', '€12-€18', 'from €10', 'Private hire'])(
-  'makes a draft in the house’s currency of the price %s',
+  'makes a draft in the venue’s currency of the price %s',
   price => {
     const { entries } = read(`Event,Date,Capacity,Price\nRevue,2027-06-01 19:30,80,${price}\n`)
     expect(entries).toMatchObject([{ currency: venue.currency, isOnSale: false }])

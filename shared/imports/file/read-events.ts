@@ -238,7 +238,7 @@ function timesIn(row: Row<'events'>, reading: Reading) {
   return { start, end, doors }
 }
 
-/** The hall that a location names is the usual answer. Without a location or a capacity, it is the house's only hall. */
+/** The hall that a location names is the usual answer. Without a location or a capacity, it is the venue's only hall. */
 function layoutFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
   const { layouts } = reading.venue
   if (layouts.length === 0) return undefined

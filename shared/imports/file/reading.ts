@@ -22,7 +22,7 @@ export const shortened = (text: string) =>
 /** One pass through a file. It gives out the answers, and notes each question. */
 export class Reading {
   readonly questions = new Map<string, Question>()
-  /** The house's. */
+  /** The venue's. */
   readonly country: string
 
   constructor(

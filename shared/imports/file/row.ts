@@ -224,7 +224,7 @@ export interface Reader<K extends Kind, Entry> {
     column: (field: Field<K>) => string[],
     rows: readonly Row<K>[],
   ): (row: Row<K>) => Entry | Entry[] | undefined
-  /** Sees all entries at the end, and puts them in the order in which the house must get them. */
+  /** Sees all entries at the end, and puts them in the order in which the venue must get them. */
   finish?<Read extends { entry: Entry }>(
     rows: Read[],
     reading: Reading,

@@ -26,7 +26,7 @@ const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
   vouchers: voucherReader,
 }
 
-/** What a file says, before the house is asked what it has. */
+/** What a file says, before the venue is asked what it has. */
 export interface Understood {
   found: Entries
   /** The line of each entry. */
@@ -133,7 +133,7 @@ export function understand(
   return { found, lines, read: new Set(rows.map(row => row.number)).size, rejected, questions, missing }
 }
 
-/** @throws Rejection for a value that the house cannot keep, such as a text that is too long */
+/** @throws Rejection for a value that the venue cannot keep, such as a text that is too long */
 function fitting(kind: Kind, entry: Entry): Entry {
   const path = entryShapes[kind].safeParse(entry).error?.issues[0]?.path
   if (!path) return entry

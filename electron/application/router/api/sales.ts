@@ -48,7 +48,7 @@ export const sales: Serving<typeof salesOperations> = (
   const steps = async (which: Asked<'getOrder'>, call: Call) =>
     stepsOn(await unattended(), call, await own(call.key, which))
 
-  /** The latest orders of the whole house stand at the ends of the tills' trails, so they need no index. */
+  /** The latest orders of the whole venue stand at the ends of the tills' trails, so they need no index. */
   async function latest(after: string | undefined) {
     if (after) readPosition(after, /^[\w.-]+=\d+( [\w.-]+=\d+)*$/)
     const { rows, next } = await orders.find({ of: { by: 'recent', at: 'all' }, after: after || undefined })

@@ -8,7 +8,7 @@ import type { OpenPractice } from './start-practice'
 /** How long a training waits without any window: long enough for a reload, or for a line that broke. */
 const unattendedMs = 60_000
 
-/** This till's training: at most one copy of the house, started on first use and deleted after its last window. */
+/** This till's training: at most one copy of the venue, started on first use and deleted after its last window. */
 export function createTraining(options: AppOptions): Training & { close(): Promise<void> } {
   const { log } = options
   const folder = join(options.dataDir, 'training')

@@ -28,9 +28,9 @@ export interface OpenPractice extends Practice {
 }
 
 /**
- * Starts a second terminal in `dataDir`, with the capabilities of a training, on an etcd node of its own that holds a copy
- * of the house. None of its services gets anything of `real`.
- * @returns undefined if the house has nothing on sale
+ * Starts a second terminal in `dataDir`, with the capabilities of a training, on an etcd node of its own that holds a
+ * copy of the venue. None of its services gets anything of `real`.
+ * @returns undefined if the venue has nothing on sale
  */
 export async function startPractice(
   real: Pick<Services, 'connection' | 'replica' | 'clock' | 'terminalId'>,

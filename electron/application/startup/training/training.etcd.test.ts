@@ -54,7 +54,7 @@ async function enter() {
   return { page, trainingId: prepared.trainingId }
 }
 
-/** Every key of the real house but the till's heartbeat, and the till's own journals. */
+/** Every key of the real venue but the till's heartbeat, and the till's own journals. */
 async function realVenue() {
   const { kvs } = await keys.range('a', '~')
   const journals = [journalName, 'paper.ndjson'].map(name => readFile(join(till.dataDir, name), 'utf8'))
@@ -83,7 +83,7 @@ it('starts no training while nothing is on sale', async () => {
   expect(hasCopy()).toBe(false)
 })
 
-it('ticks off ten sales, marks their papers, and leaves the real house as it was', async () => {
+it('ticks off ten sales, marks their papers, and leaves the real venue as it was', async () => {
   const blank = { city: '', address: '', taxNumber: '', bankAccount: '', paperNote: '', accent: '' }
   await real.settings.setHouse({ wanted: { ...blank, name: 'Globe', currency: 'EUR', timeZone: 'UTC' } })
   const plan = await publishPlanAt(

@@ -20,7 +20,7 @@ const everyAnswer = new Map([
   ['x-content-type-options', 'nosniff'],
 ])
 
-/** The API on the house's server. Only its page and its OpenAPI document need no key. */
+/** The API on the venue's server. Only its page and its OpenAPI document need no key. */
 export function openApiSite(services: Services, log: Log): Site {
   const { replica } = services
   const { terminalId, version } = services.welcome()

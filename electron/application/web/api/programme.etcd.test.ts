@@ -37,7 +37,7 @@ it('takes dates with an offset, and says what a date without one lacks', async (
   expect((await make('Early', early)).message).toContain('ends before it starts')
 })
 
-it('lists the events of some days on the house’s clock, and a festival on each of its days', async () => {
+it('lists the events of some days on the venue’s clock, and a festival on each of its days', async () => {
   await make('Festival', { start: `${year}-07-01T10:00:00Z`, end: `${year}-07-03T20:00:00Z` })
   await make('After midnight', { start: `${year}-07-01T23:30:00Z` })
   const names = async (query: string) => {
@@ -81,7 +81,7 @@ it('counts each ticket type’s places, marks what needs a proof, and names a pr
   await expect.poll(from).toBeUndefined()
 })
 
-it('gives a place away from the house its own address or none, and links to the event’s page', async () => {
+it('gives a place away from the venue its own address or none, and links to the event’s page', async () => {
   const name = 'St Anne’s'
   const { eventId } = await make('Vespers', { location: name })
   expect((await read('recital')).address).toBeDefined()

@@ -9,7 +9,7 @@ import { inDays } from '../../../tools/testing/performances'
 
 const venue = apiVenue()
 
-/** Gives the house a mail server. `lettersTo` has the subject and text of each e-mail to an address. */
+/** Gives the venue a mail server. `lettersTo` has the subject and text of each email to an address. */
 async function withMail() {
   const provider = await startProvider()
   const server = { server: provider.settings, password: account.password }

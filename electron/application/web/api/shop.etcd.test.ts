@@ -156,7 +156,7 @@ describe('a guest', () => {
     expect([inBooks.customerId, inBooks.collectCode]).toEqual(['lady-b', undefined])
   })
 
-  it('pays by transfer at once, and gets a code that finds the order in the house', async () => {
+  it('pays by transfer at once, and gets a code that finds the order in the venue', async () => {
     const { order } = await openShop(venue.till)
     const sold = await order(1, { payments: [{ method: 'transfer', amountMinor: 9_00 }] })
     expect(sold).toMatchObject({ status: 'sold', payments: [{ method: 'transfer', status: 'captured' }] })
@@ -223,7 +223,7 @@ describe('money that is due', () => {
     expect(await payers()).toEqual([undefined])
   })
 
-  it('is the house’s after another date, and the list for the bank names the shop that took it', async () => {
+  it('is the venue’s after another date, and the list for the bank names the shop that took it', async () => {
     const { cancelling } = venue.till.admin
     const [first, second] = [await openShop(venue.till), await openShop(venue.till)]
     const sold = await first.order(1, {

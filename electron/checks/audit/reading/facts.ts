@@ -177,9 +177,9 @@ export interface Facts {
   customersMade: Set<string>
   /** Price types that a ticket type had once, by its key. */
   pricesRemoved: Map<string, string[]>
-  /** By key; only users with an e-mail address, a PIN or wrong PIN tries. */
+  /** By key; only users with an email address, a PIN or wrong PIN tries. */
   users: Map<string, User>
-  /** The owner of each e-mail address. */
+  /** The owner of each email address. */
   addresses: Map<string, string>
   /** The keys that messages need in the outbox, each with its message's key, and the keys that are there. */
   outbox: { needed: Map<string, string>; found: Set<string> }

@@ -77,7 +77,7 @@ export function* moneyPosted(posting: Figures): Amounts {
   yield ['turnover', turnoverOf(posting)]
 }
 
-/** The same, from the order. A charge that is due back is in the house, and has bought nothing. */
+/** The same, from the order. A charge that is due back is in the venue, and has bought nothing. */
 export function* moneyOf({ status, payments: every, refunds: all }: Order): Amounts {
   const payments = every.filter(own => !isElsewhere(own))
   // What a guest has left as a donation stays in the drawer, and in the turnover.

@@ -18,7 +18,7 @@ export interface ClusterAccess {
   credentials?: Credentials | undefined
   /** For an invited till: every address and name ever known for the computer that runs the nodes. */
   hosts?: readonly string[] | undefined
-  /** Where the house's computers are the cluster: the subfolder of this one's keeper, which knows today's endpoints. */
+  /** Where the venue's computers are the cluster: the subfolder of this one's node agent, which knows today's endpoints. */
   keeper?: string | undefined
 }
 

@@ -10,9 +10,9 @@ export const inviterQuestion = z.strictObject({
   publicKey: z.string().max(2_000).optional(),
   /** Long poll: answer when the till has something to do, or after `keptBackMs`. */
   wait: z.boolean().optional(),
-  /** The till wants to become one of the computers of a shared house. */
+  /** The till wants to become one of the computers of a shared venue. */
   wantsCode: z.boolean().optional(),
-  /** The house was restored at the till that asks. The inviter must stop selling, and join with this code. */
+  /** The venue was restored at the till that asks. The inviter must stop selling, and join with this code. */
   goesOnWith: z.string().max(200).optional(),
 })
 export type InviterQuestion = z.infer<typeof inviterQuestion>
@@ -31,7 +31,7 @@ const inviterAnswer = whereabouts.extend({
   isDue: z.boolean(),
   /** The certificate for the key in the question. */
   certificate: z.string().optional(),
-  /** Whether the house's computers are the cluster. Absent up to 0.10.0, which refuses the two questions with codes. */
+  /** Whether the venue's computers are the cluster. Absent up to 0.10.0, which refuses the two questions with codes. */
   isShared: z.boolean().optional(),
   code: z.string().optional(),
 })

@@ -19,7 +19,7 @@ export const hasOutgrown = (quotaBytes: number, fileBytes: number): boolean => f
 
 /**
  * The quota with which a node starts: it doubles until at least half of it is free. etcd cannot change it while it runs.
- * The smallest quota stops the whole cluster, so a node that has yet to copy the others' data gets room for any house.
+ * The smallest quota stops the whole cluster, so a node that has yet to copy the others' data gets room for any venue.
  */
 export function quotaFor(dataPath: string, as: StartsAs, leastBytes = firstQuotaBytes): number {
   const fileBytes = databaseBytes(dataPath)

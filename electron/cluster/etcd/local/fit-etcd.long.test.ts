@@ -113,7 +113,7 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
     expect(await obtain(folderOf('3.5'))).toMatchObject({ version: '3.5.30' })
   })
 
-  it('is not run by a keeper either, although another computer has only that one', async () => {
+  it('is not run by a node agent either, although another computer has only that one', async () => {
     const folder = folderOf('3.6')
     writeEtcd(join(folder, 'programs', '3.5', 'etcd'), '3.5.30')
     const environment = { ETCD_BIN: writeEtcd(join(freshFolder(), 'etcd'), '3.6.14') }

@@ -15,8 +15,8 @@ const heartbeatMs = 100
 const localElectionMs = 500
 
 /**
- * A node keeps the log since its last snapshot in memory, and reads it again at each start. etcd's default of 100,000 entries
- * is a house's sales of years. A snapshot is cheap, because it only marks how far the database is.
+ * A node keeps the log since its last snapshot in memory, and reads it again at each start. etcd's default of 100,000
+ * entries is a venue's sales of years. A snapshot is cheap, because it only marks how far the database is.
  */
 export const entriesPerSnapshot = 1_000
 

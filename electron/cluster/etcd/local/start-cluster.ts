@@ -34,7 +34,7 @@ export interface LocalClusterOptions {
   /** Finds another etcd where the data is newer than `binary`, as it can be after a restore. */
   findNewer?(): Promise<EtcdBinary>
   log: Log
-  /** This data folder has had a house, so a node without data has lost its data. */
+  /** This data folder has had a venue, so a node without data has lost its data. */
   usedBefore?: boolean
   /** For a test that fills the cluster. */
   leastQuotaBytes?: number | undefined

@@ -55,7 +55,7 @@ describe('which nodes start', () => {
       expect(starting(nodes, usedBefore)).toEqual(['node-1 member', 'node-3 member'])
   })
 
-  it('founds nothing over a house whose data is gone', () => {
+  it('founds nothing over a venue whose data is gone', () => {
     const nothing = [1, 2, 3].map(n => found(n, undefined, undefined))
     expect(() => starting(nothing, true)).toThrow('The data for all nodes on this computer is missing.')
     const noted = [1, 2, 3].map(n => found(n, 500, undefined))

@@ -57,10 +57,10 @@ const foundingEntries = 100
  * Decides which nodes start, and how.
  *
  * A node that lost some or all of its data has forgotten entries that it confirmed. It would still vote, and with a
- * lagging node it could form a majority that never saw the last sales. So only whole nodes start, and only if they are
- * a majority. The most advanced start first, just enough for a quorum: the notes are up to a minute old, so a node
- * rolled back by less than that looks whole.
- * @param usedBefore this data folder has had a house, so a node without data has lost its data
+ * lagging node it could form a majority that never saw the last sales. So only whole nodes start, and only if they are a
+ * majority. The most advanced start first, just enough for a quorum: the notes are up to a minute old, so a node rolled
+ * back by less than that looks whole.
+ * @param usedBefore this data folder has had a venue, so a node without data has lost its data
  * @throws LocalClusterFailure `data-lost` when a person has to decide
  */
 export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Starting[] {

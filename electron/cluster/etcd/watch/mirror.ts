@@ -178,8 +178,8 @@ const firstPauseMs = 50
 const longestPauseMs = 2_000
 
 /**
- * How long to wait before a further try: not at all before the first, then twice as long each time, with jitter so
- * that the tills of a house do not come back in step.
+ * How long to wait before a further try: not at all before the first, then twice as long each time, with jitter so that
+ * the tills of a venue do not come back in step.
  */
 function pauseBeforeTry(tries: number): number {
   if (tries <= 0) return 0

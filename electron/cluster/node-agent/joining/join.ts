@@ -18,9 +18,9 @@ import { welcome } from './welcome'
 
 const answersWithinMs = 10_000
 
-/** What a data folder must save to belong to a house of computers. */
+/** What a data folder must save to belong to a venue of computers. */
 export interface Joined {
-  /** The keeper's subfolder. */
+  /** The node agent's subfolder. */
   keeper: string
   endpoints: string[]
   namespace: string
@@ -36,9 +36,9 @@ export const joinedIn = (keeper: string, roster: Roster): Joined => ({
 
 interface Joining {
   dataDir: string
-  /** The subfolder of the keeper that the data folder has now. */
+  /** The subfolder of the node agent that the data folder has now. */
   keeper?: string | undefined
-  /** How that keeper sees its house, if this process follows it. */
+  /** How that node agent sees its venue, if this process follows it. */
   topology?: Topology | undefined
   log: Log
 }
@@ -46,16 +46,16 @@ interface Joining {
 const unusable = (reason: 'own' | 'silent' | 'over' | 'revoked') =>
   new Refusal('INVITATION_UNUSABLE', { reason })
 
-/** @throws Refusal `COMPUTERS_REFUSED` if the house sells with this computer's vote */
+/** @throws Refusal `COMPUTERS_REFUSED` if the venue sells with this computer's vote */
 export function expectFreeToLeave(topology: Topology | undefined): void {
   if (topology?.canSell && topology.computers.some(({ isThis, role }) => isThis && role === 'voter'))
     throw refused('votes')
 }
 
 /**
- * Joins the house whose keeper has made a code. A computer that is in that house already stays who it is, unless it was
- * shut out or is a clone. A clone's files are put aside, because they are another till's.
- * @returns undefined if no keeper made the code
+ * Joins the venue whose node agent has made a code. A computer that is in that venue already stays who it is, unless it
+ * was shut out or is a clone. A clone's files are put aside, because they are another till's.
+ * @returns undefined if no node agent made the code
  * @throws Refusal `INVITATION_UNUSABLE`, `COMPUTERS_REFUSED`
  */
 export async function joinVenue(
@@ -128,7 +128,7 @@ async function showCode(code: Invitation, keeper: string, { dataDir, log }: Join
   }
   if (answer.is === 'older-etcd') throw refused(answer.is, answer.needed)
   if (answer.is !== 'joined') return answer.is
-  // A running keeper owns its record, and hears the news over its link.
+  // A running node agent owns its record, and hears the news over its link.
   if (!isRunning) {
     const roster = known ? merged(known.roll, answer.roll) : answer.roll
     await writeRecord(folder, {

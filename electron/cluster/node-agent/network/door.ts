@@ -23,7 +23,7 @@ const opening = z.discriminatedUnion('is', [
     secret: z.string(),
     host: z.string().max(300),
     etcd: z.string().optional(),
-    /** The caller's own keeper runs, so a link with its key is no sign of a clone. */
+    /** The caller's own node agent runs, so a link with its key is no sign of a clone. */
     isRunning: z.boolean(),
   }),
 ])

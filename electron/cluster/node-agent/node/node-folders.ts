@@ -29,7 +29,7 @@ export async function adopt({ dataDir, folder, memory, log }: Parts, home: strin
   await memory.commit(() => ({ adopts: undefined }))
 }
 
-/** Deletes this generation's former nodes. Another generation's may have sales that the house lacks, so they are put aside. */
+/** Deletes this generation's former nodes. Another generation's may have sales that the venue lacks, so they are put aside. */
 export async function clearFormerNodes(
   { dataDir, folder, memory, log }: Parts,
   home: string | undefined,

@@ -22,12 +22,12 @@ export function nodeAt(roster: Roster, id: string, name = id): ClusterNode {
   return { name, clientPort: client, peerPort: peer }
 }
 
-/** Ends the node that a killed keeper has left. */
+/** Ends the node that a killed node agent has left. */
 export const endLeftNode = ({ folder, log }: Parts) => endLeftovers(join(folder, 'processes.json'), log)
 
 export type NodeProcess = Awaited<ReturnType<typeof startNode>>
 
-/** Starts this computer's node once, in `home`. It ends with the keeper. @throws LocalClusterFailure */
+/** Starts this computer's node once, in `home`. It ends with the node agent. @throws LocalClusterFailure */
 export async function startNode(
   { identity, folder, log }: Parts,
   roster: Roster,
@@ -61,7 +61,7 @@ export async function startNode(
   let hasExited = false
   const supervision = supervise(log, ({ type }) => {
     if (type === 'started') return
-    // Only the keeper may start it again, after it has looked at the data.
+    // Only the node agent may start it again, after it has looked at the data.
     hasExited = true
     kill()
   })

@@ -88,7 +88,7 @@ export function tendNode(
     if (process.hasExited()) failed(tended, await lastComplaint(tended.home))
     if (hasSlept || process.hasExited() || !isWhole(sight(), member, indexOf(tended)))
       return void (await stop())
-    // No till sees the quota of a copy, which would stop the house too. No sale waits for its restart.
+    // No till sees the quota of a copy, which would stop the venue too. No sale waits for its restart.
     if (!member.votes && process.hasOutgrown()) return void (await stop())
 
     noteReached(member.memberId, progress.onDisk)

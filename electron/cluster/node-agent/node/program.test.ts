@@ -58,7 +58,7 @@ describe.skipIf(process.platform === 'win32')(
   () => {
     const cacheDir = () => join(home, 'cache')
 
-    /** Asks as the keeper does before each start of its node. */
+    /** Asks as the node agent does before each start of its node. */
     async function nodeOf(roster: Roster, options: Omit<Parameters<typeof programsIn>[1], 'log'>) {
       const programs = programsIn(join(home, 'keeper'), { log, cacheDir: cacheDir(), ...options })
       const { version } = await programs.forNode(roster, minor => {
@@ -114,7 +114,7 @@ describe.skipIf(process.platform === 'win32')(
   },
 )
 
-/** Opens the door of a venue that runs this minor version, with the keeper's real invitations. */
+/** Opens the door of a venue that runs this minor version, with the node agent's real invitations. */
 async function invitationTo(etcd: string) {
   const folder = join(home, 'office')
   const identity = await identityIn(folder)

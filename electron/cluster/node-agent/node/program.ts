@@ -23,8 +23,8 @@ export const commonEtcd = (roster: Roster): string | undefined =>
 const laterOf = (one: string, other = one) => (isAtLeast(one, other) ? one : other)
 
 /**
- * The etcd programs of the keeper in `folder`. A newer one that ran alone would raise the data for good, and the other
- * computers could not join. So each minor version is kept there, and outlasts the update that replaces it.
+ * The etcd programs of the node agent in `folder`. A newer one that ran alone would raise the data for good, and the
+ * other computers could not join. So each minor version is kept there, and outlasts the update that replaces it.
  */
 export function programsIn(
   folder: string,

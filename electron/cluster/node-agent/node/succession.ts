@@ -31,7 +31,7 @@ export interface Occasion {
 
 export type Succession = ReturnType<typeof succession>
 
-/** Begins the house's next generation on this computer. Until the roll is on the disk, nothing has changed. */
+/** Begins the venue's next generation on this computer. Until the roll is on the disk, nothing has changed. */
 export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
   const { identity, memory, folder, sight, log } = parts
   const draft = join(folder, 'next')
@@ -60,7 +60,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
     return !anyLeaderIn(seen) && able.length >= majorityIn(seen.roll)
   }
 
-  /** Makes a cluster of one from a snapshot. @returns the step that makes it the house's */
+  /** Makes a cluster of one from a snapshot. @returns the step that makes it the venue's */
   async function prepare(snapshot: string, { seen, owed }: Occasion, wish?: Generation['wish']) {
     const binary = await parts.etcd()
     const token = randomUUID()
@@ -109,7 +109,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
 
     takeOver: (occasion: Occasion) =>
       alone(async () => {
-        // A keeper that has just started has heard nobody yet, and a leader that has just died is not yet missed.
+        // A node agent that has just started has heard nobody yet, and a leader that has just died is not yet missed.
         await pause(Math.max(0, silenceMs - performance.now()))
         await within(2 * silenceMs, () => heirIn(sight()) === identity.id)
         await within(electsWithinMs, () => !mayElect())
@@ -134,7 +134,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
         })
       }),
 
-    /** A house with three votes gets them back as soon as three computers are on. */
+    /** A venue with three votes gets them back as soon as three computers are on. */
     restore: ({ path, ...occasion }: Occasion & { path: string }) =>
       alone(async () => {
         const begin = await prepare(path, occasion, memory.now.roll.generation.wish)

@@ -8,7 +8,7 @@ export interface Step {
 }
 
 /**
- * The next step from the members that etcd has to those that the house wishes. The leader never removes itself, and etcd
+ * The next step from the members that etcd has to those that the venue wishes. The leader never removes itself, and etcd
  * allows one copy at a time.
  */
 export function nextStep(sight: Sight, leader: string): Step | undefined {
@@ -53,7 +53,7 @@ function wantedIn({ roll: roster, words }: Sight, leader: string, copy: string |
   const voting = votersIn(roster).filter(id => keepers.includes(id))
   const copyFirst = [...keepers.filter(id => id === copy), ...keepers.filter(id => id !== copy)]
   const able = [...new Set([...voting, ...copyFirst.filter(id => words.has(id))])]
-  // Two votes are worse than one, so a house leaves one vote only when it can reach three.
+  // Two votes are worse than one, so a venue leaves one vote only when it can reach three.
   if (votes === 3 && (able.length >= 3 || voting.length > 1)) return { voters: able.slice(0, 3) }
   const one = able.includes(main) && words.has(main) ? main : leader
   return { voters: [one], copy: copyFirst.find(id => id !== one && (id === copy || words.has(id))) }

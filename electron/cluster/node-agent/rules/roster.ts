@@ -24,12 +24,12 @@ const member = z.looseObject({
   computer: z.string(),
   memberId: z.string().regex(/^[\da-f]+$/),
   votes: z.boolean(),
-  /** The log's index when it was added. A node that has come this far has the house's data. */
+  /** The log's index when it was added. A node that has come this far has the venue's data. */
   since: z.number(),
 })
 export type Member = z.infer<typeof member>
 
-/** One cluster of the house. A take-over or a restore begins the next. */
+/** One cluster of the venue. A take-over or a restore begins the next. */
 const generation = z.looseObject({
   number: z.number().int(),
   at: z.string(),
@@ -41,7 +41,7 @@ const generation = z.looseObject({
 })
 export type Generation = z.infer<typeof generation>
 
-/** The computers of a house, by the fingerprints of their keys. Each has the roll on disk, and tells it to the others. */
+/** The computers of a venue, by the fingerprints of their keys. Each has the roll on disk, and tells it to the others. */
 export const roster = z.looseObject({
   houseId: z.string(),
   namespace: z.string(),
@@ -87,7 +87,7 @@ function newestOfEach<Fact extends { edition: number }>(
   return { ...own, ...Object.fromEntries(newest) }
 }
 
-/** The computers that belong to the house, in the order in which they joined. */
+/** The computers that belong to the venue, in the order in which they joined. */
 export const idsIn = ({ computers, struck }: Roster): string[] =>
   Object.entries(computers)
     .filter(([id]) => !struck.includes(id))

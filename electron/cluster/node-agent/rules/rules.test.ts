@@ -12,7 +12,7 @@ const each = <T>(make: (rank: number) => T) =>
   Object.fromEntries([...'abcd'].map((id, rank) => [id, make(rank)]))
 const member = (computer: string, votes = true) => ({ computer, memberId: computer, votes, since: 0 })
 
-/** A house of the computers `a` to `d`, as `a` sees it. Those in `on` answer, with their node's state and index. */
+/** A venue of the computers `a` to `d`, as `a` sees it. Those in `on` answer, with their node's state and index. */
 function sight(
   voters: string,
   copy: string,

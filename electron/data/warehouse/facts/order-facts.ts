@@ -111,7 +111,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
   }
 }
 
-/** A ticket that leaves is no longer owed at all, even if the house keeps some of its price. */
+/** A ticket that leaves is no longer owed at all, even if the venue keeps some of its price. */
 function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
   const owed = new Map<TicketLine, number>()
   const isBefore = order.payments[0]?.method === 'before' && !order.payments[0].isDeposit

@@ -171,7 +171,7 @@ describe('the movements of an order', () => {
     expect(free?.worth.paidMinor).toBe(0)
   })
 
-  it('count a refund on its own day, and the fee that stays with the house to the sale', async () => {
+  it('count a refund on its own day, and the fee that stays with the venue to the sale', async () => {
     const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)], feeMinor: 1_50 })
     const refunded = await refund(order, 4, order.lines.slice(0, 1))
     expect(

@@ -24,7 +24,7 @@ const longAgo = daysAgo(400)
 const always = { from: '2000-01-01', currency: 'EUR' }
 let venue: ReportingVenue
 
-/** Writes a copy of the small house's performance, with its floor. */
+/** Writes a copy of the small venue's performance, with its floor. */
 async function putNight(eventId: string, fields: Partial<Event> = {}) {
   const { connection, replica } = venue.till
   const keysOf = (id: string) => [
@@ -137,6 +137,6 @@ it('counts first visits by production, although all have one name', async () => 
   ])
 })
 
-it('agrees with the second book-keeper', async () => {
+it('agrees with the second report check', async () => {
   expect((await checkFigures(venue.till.connection, quietLog)).differences).toEqual([])
 })

@@ -238,7 +238,7 @@ it('counts a card that is answered after the day’s end on the day of its shift
   ])
 })
 
-it('keeps the house’s names for its accounts, and refuses an empty one or one that a colleague has changed', async () => {
+it('keeps the venue’s names for its accounts, and refuses an empty one or one that a colleague has changed', async () => {
   await using venue = await startDrawerVenue()
   const { reports } = (await venue.start()).manager
   const seen = await reports.accounts({})

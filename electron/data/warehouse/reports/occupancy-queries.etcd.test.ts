@@ -10,8 +10,8 @@ import { cash, newSale, seats, standing } from '../../../tools/testing/terminal'
 import { smallVenue } from '../../../tools/testing/venue'
 
 /*
- * The small house a week before its evening: seat 0 is given back, seat 1 sold, seat 2 exchanged for seat 3, seat 4
- * given back and sold again, seat 5 reserved; 6 and 7 are kept for the press, 8 by the house; three stand on the floor.
+ * The small venue a week before its evening: seat 0 is given back, seat 1 sold, seat 2 exchanged for seat 3, seat 4 given
+ * back and sold again, seat 5 reserved; 6 and 7 are kept for the press, 8 by the venue; three stand on the floor.
  */
 
 const { eventId, hall, floor } = smallVenue
@@ -125,7 +125,7 @@ it('tells of each place how it stands, when it sold and for how much', async () 
     expect(Math.abs(Date.now() / 1_000 - seconds)).toBeLessThan(600)
 })
 
-it('tells what is left of each part of a house, and what the rest is blocked for', async () => {
+it('tells what is left of each part of a venue, and what the rest is blocked for', async () => {
   const event = expect.objectContaining({ eventId, event: 'A Recital' })
   const rows = await venue.read('stock')
   expect(rows).toEqual([event, event])

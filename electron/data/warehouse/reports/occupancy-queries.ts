@@ -121,7 +121,7 @@ const placesOfTicket: Counted = {
 const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range}) AS range_${range}`)
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
-/** The queries of the reports about single places and parts of a house; see queries.ts. */
+/** The queries of the reports about single places and parts of a venue; see queries.ts. */
 export const occupancyQueries = {
   seats: `
     , ${soldPlaces}, ${lostToWheelchairs}, ${unpricedPlaces('chosen_events')},

@@ -116,7 +116,7 @@ function countedFor({ method, extra }: ReportFilter): string {
   return method === undefined ? countedTickets : countedPayments
 }
 
-/** Deposits and cards charged in error belong to no performance, so only the whole house has them. */
+/** Deposits and cards charged in error belong to no performance, so only the whole venue has them. */
 const isWholeVenue = '($eventId IS NULL AND $productionId IS NULL)'
 
 /** What is due back for deposits and articles. A blank without a place is of a performance, and so is the deposit for one that was cancelled. */

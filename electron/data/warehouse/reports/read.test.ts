@@ -49,7 +49,7 @@ it('lists rows with equal figures in one order, however the copy has stored them
   expect(await reportsOf(sales.toReversed())).toEqual(reports)
 })
 
-it('reports in the house’s currency while it has neither sales nor events', async () => {
+it('reports in the venue’s currency while it has neither sales nor events', async () => {
   const store = await openStore(':memory:', 'UTC')
   await store.clear()
   const question = { names: [], filter: { from: '2000-01-01', until: '2200-01-01' } }

@@ -10,7 +10,7 @@ import { chosen, queries } from './queries'
 
 /**
  * Answers each question of one page, all at the store's current revision.
- * @param houseCurrency that of the reports while the house has neither sales nor events
+ * @param houseCurrency that of the reports while the venue has neither sales nor events
  */
 export function readReports(
   store: Store,

@@ -146,7 +146,7 @@ it('lists the orders behind every bar, and their amounts come to the bar', async
     }
 })
 
-it('tells how full a house is, and keeps what is reserved apart from what is sold', async () => {
+it('tells how full a venue is, and keeps what is reserved apart from what is sold', async () => {
   expect(await read('occupancy')).toEqual([
     expect.objectContaining({
       eventId,

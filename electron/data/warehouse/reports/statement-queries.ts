@@ -2,7 +2,7 @@ import { heldForInWords } from './occupancy-queries'
 import { typeNames } from './type-names'
 
 /**
- * What the chosen events earned, by price. The house keeps the fees and their tax. The tax on the rest is rounded once
+ * What the chosen events earned, by price. The venue keeps the fees and their tax. The tax on the rest is rounded once
  * per event and rate: each row carries the amount it adds to the running total of tax.
  */
 const settled = `
@@ -19,7 +19,7 @@ const settled = `
 /** What a row of `tickets` brings, without its fee. */
 const takings = 'paid_minor + due_minor - fee_minor'
 
-/** The queries about what events have earned for their organisers; see queries.ts. */
+/** The queries about what events have earned for their promoters; see queries.ts. */
 export const statementQueries = {
   settlement: `${settled}
     SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),

@@ -2,10 +2,10 @@ import type { PaymentMethod } from '#shared/orders/order'
 import { type Account, accountNames } from '#shared/reports/accounts'
 
 /*
- * The books; docs/office/accounting.md has their rules. Everything that happens is a transfer from one account to another, so
- * each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that account keeps
- * only what has bought nothing yet. What the house's earlier system sold is in that system's books, and so not in these.
- * A deposit that it took is owed here, against other money.
+ * The books; docs/office/accounting.md has their rules. Everything that happens is a transfer from one account to
+ * another, so each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that
+ * account keeps only what has bought nothing yet. What the venue's earlier system sold is in that system's books, and so
+ * not in these. A deposit that it took is owed here, against other money.
  */
 
 const accountByMethod: Partial<Record<PaymentMethod, Account>> = {

@@ -194,7 +194,7 @@ it.each([
   }
 })
 
-it('agrees with the second book-keeper', async () => {
+it('agrees with the second report check', async () => {
   expect((await checkFigures(venue.till.connection, quietLog)).differences).toEqual([])
 })
 

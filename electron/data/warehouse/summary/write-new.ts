@@ -5,7 +5,7 @@ import { open, rename, rm } from '../../../platform/os/file-system'
 
 /**
  * Writes a file atomically into an existing folder. An existing file of that name is kept, because another till of the
- * house may write the same days into the same folder.
+ * venue may write the same days into the same folder.
  * @param by tells the partial files of several tills apart
  */
 export async function writeNew(folder: string, name: string, content: Uint8Array, by: string): Promise<void> {

@@ -29,7 +29,7 @@ async function audit(
   return { status, out, err }
 }
 
-/** A small house with one sale, of seat 3. */
+/** A small venue with one sale, of seat 3. */
 async function withOneSale() {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()

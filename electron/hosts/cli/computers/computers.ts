@@ -84,7 +84,7 @@ async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocati
   )
 }
 
-/** A house with the alarm that keeps its nodes from saving, if there is one. */
+/** A venue with the alarm that keeps its nodes from saving, if there is one. */
 type Seen = Topology & { alarm: string | undefined }
 
 async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): Promise<Seen> {

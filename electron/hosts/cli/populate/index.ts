@@ -110,7 +110,7 @@ async function populate(
   return outcome === 'complete' ? 0 : interrupted
 }
 
-/** The tills of a house with such a past would have done this long ago. */
+/** The tills of a venue with such a past would have done this long ago. */
 async function shelveThePast({ connection, log }: Uses<'connection' | 'log'>): Promise<void> {
   const replica = createReplica({ connection, log, now: Date.now })
   try {

@@ -29,7 +29,7 @@ async function edit<S extends z.ZodType>(
 
 /**
  * Adds the population's event types, locations, ticket types and price types to the cluster's lists, and gives the
- * cluster a house if it has none. Existing entries stay, and nothing is listed twice.
+ * cluster a venue if it has none. Existing entries stay, and nothing is listed twice.
  */
 export async function extendLists(
   connection: Connection,

@@ -134,7 +134,7 @@ it('does not replace a manager’s draft unless it is told to', async () => {
   expect((await imported(path, '--take-over')).last).toMatchObject({ version: 2, ok: true })
 })
 
-it('leaves a draft in a house that is not set up, and says what is missing', async () => {
+it('leaves a draft in a venue that is not set up, and says what is missing', async () => {
   const answer = await imported(await saved('a.csv', rows), '--namespace', venue.cluster.freshNamespace())
   expect(answer).toMatchObject({
     status: 1,

@@ -99,7 +99,7 @@ it.each([
   },
 )
 
-it('adds the start on the house’s clock and the share in per cent after the other columns', () => {
+it('adds the start on the venue’s clock and the share in per cent after the other columns', () => {
   const values: Record<string, string | number> = { starts: start, sold: 1 / 12 }
   const rows = [columnsOf('by-event').map(({ key }) => values[key] ?? null)]
   expect(

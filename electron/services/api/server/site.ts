@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 
-/** Something that the house's server serves, such as the API. It decides itself whom it admits. */
+/** Something that the venue's server serves, such as the API. It decides itself whom it admits. */
 export interface Site {
   /** Whether a path is this site's now. The first site that says so gets the request; without one the answer is 404. */
   serves(path: string): boolean

@@ -33,7 +33,7 @@ export function positionOf(changeId: string): Position {
   return { eraId, revision: Number(revision) }
 }
 
-/** Whether a change is a part of the history that led to this era, or of the era itself. */
+/** Whether a change is a part of the history that led to this restore epoch, or of the restore epoch itself. */
 export const isPartOf = (
   restoreEpoch: Pick<RestoreEpoch, 'eraId' | 'past'>,
   { eraId, revision }: Position,
@@ -113,8 +113,8 @@ export const ordersOf = ({ writes }: Change): Order[] =>
   writes.flatMap(({ key, value }) => (value && orderIdIn(key) && orderIn({ value })) || [])
 
 /**
- * The order of a replay. The history that led to the newest era comes first, by revision. What an earlier restore left
- * behind follows it, so that it cannot push aside what was done since.
+ * The order of a replay. The history that led to the newest restore epoch comes first, by revision. What an earlier
+ * restore left behind follows it, so that it cannot push aside what was done since.
  */
 export function inReplayOrder(changes: readonly Change[]): Change[] {
   const sorted = changes.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))

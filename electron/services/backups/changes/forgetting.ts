@@ -81,7 +81,7 @@ export async function forgottenIn(
   return { moment, left, usernames: new Set(forGood), orderIds: new Set([...orderIds, ...nameless]) }
 }
 
-/** The username, or for an order's e-mail its id, that a personal key belongs to. */
+/** The username, or for an order's email its id, that a personal key belongs to. */
 function ownerOf(key: string): string | undefined {
   const { kind, parts = [] } = kindAndParts(key) ?? {}
   if (kind === outbox) return parts[2]

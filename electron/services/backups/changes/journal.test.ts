@@ -105,7 +105,7 @@ it('writes a change without waiting for a rewrite, and still finds the last one 
   expect(written.includes(`"revision":${last + 1}`)).toBe(true)
 })
 
-it('replays the history of the newest era before what an earlier restore left behind', () => {
+it('replays the history of the newest restore epoch before what an earlier restore left behind', () => {
   const later = { eraId: 'b', past: { a: 9 } }
   const all = [change(10), change(501, later), change(9), change(500, later), change(11), change(8)]
   expect(inReplayOrder(all).map(({ revision }) => revision)).toEqual([8, 9, 500, 501, 10, 11])

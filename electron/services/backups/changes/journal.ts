@@ -13,7 +13,7 @@ import { type Change, idOf } from './change'
 /** `watched`: the till's watch had brought all revisions up to this one. */
 export type Line = Change & { watched?: number | undefined }
 
-/** The house's changes on this computer's disk. Each process and day has its own file. */
+/** The venue's changes on this computer's disk. Each process and day has its own file. */
 export interface ChangeJournal {
   /** Nobody waits for the disk. What a full disk refuses stays in memory, and is written with the next line. */
   note(line: Line): void

@@ -68,7 +68,7 @@ it.runIf(process.platform === 'linux')(
   },
 )
 
-it('notices nodes that have come back with the data of an earlier era', async () => {
+it('notices nodes that have come back with the data of an earlier restore epoch', async () => {
   const recovery = await openRecovery(await venue.start())
   await recovery.untilOver()
   await recovery.close()

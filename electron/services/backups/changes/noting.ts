@@ -24,7 +24,7 @@ function stamped(txn: Txn): Txn {
 /**
  * The same connection, but it tells `note` of each confirmed transaction. etcd's answer has the former values, so that
  * takes no further request.
- * @param eraNow undefined while the house keeps no journal of changes
+ * @param eraNow undefined while the venue keeps no journal of changes
  */
 export function noting(
   connection: Connection,

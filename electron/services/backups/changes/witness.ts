@@ -7,7 +7,7 @@ import { changeOf, type Write } from './change'
 import type { ChangeJournal, Line } from './journal'
 import { isOurMark } from './noting'
 
-/** How far a till has seen an era go. A cluster that lacks any of it has gone back. */
+/** How far a till has seen a restore epoch go. A cluster that lacks any of it has gone back. */
 export interface Seen extends Pick<Line, 'eraId' | 'past' | 'revision'> {
   /** The last audit record of a till. Nothing changes or deletes one. */
   record?: Write | undefined
@@ -24,14 +24,14 @@ export interface Witness {
   /** While the watch stands, the cluster cannot have been replaced. */
   readonly isLive: boolean
   note(restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]): void
-  /** Watches this era, unless it does already. @param newest the cluster's revision */
+  /** Watches this restore epoch, unless it does already. @param newest the cluster's revision */
   follow(restoreEpoch: RestoreEpoch, newest: number): Promise<void>
   stop(): void
 }
 
 interface WitnessOptions extends Uses<'connection' | 'clock'> {
   journal: ChangeJournal
-  /** The watch has ended, or the era's key has changed. */
+  /** The watch has ended, or the restore epoch's key has changed. */
   onDoubt(): void
 }
 

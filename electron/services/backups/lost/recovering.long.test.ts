@@ -220,7 +220,7 @@ it('recovers the payment of a reservation that has expired only because that pay
   const { now } = venue.clock
   venue.clock.now = () => now() + 2 * 3_600_000
   north = await venue.start('north')
-  // The backup's heartbeat of the other till holds the house's time back until its lease ends.
+  // The backup's heartbeat of the other till holds the venue's time back until its lease ends.
   const faster = await vi.waitFor(() => sellSeat(north, 0), { ...untilRecovered, interval: 500 })
   south = await venue.start('south')
   await reasonsAt(north).toEqual(['taken'])

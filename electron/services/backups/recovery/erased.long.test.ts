@@ -101,7 +101,7 @@ it.each(['merge', 'erasure'])(
   180_000,
 )
 
-it('erases her e-mail with its entry in the outbox, although a till has moved that since the restore', async () => {
+it('erases her email with its entry in the outbox, although a till has moved that since the restore', async () => {
   await using venue = await startRestoringVenue()
   const away = await venue.start('away')
   const username = newId()

@@ -10,8 +10,8 @@ export class RestoreEpochChanged extends ClusterFailure {
 }
 
 /**
- * The same connection, but its transactions throw `EraChanged` once the era's key is no longer as it was read. So a
- * replay that a second restore overtakes neither judges a change by the new cluster, nor writes into it.
+ * The same connection, but its transactions throw `EraChanged` once the restore epoch's key is no longer as it was read.
+ * So a replay that a second restore overtakes neither judges a change by the new cluster, nor writes into it.
  */
 export function fenced(connection: Connection, { modRevision }: Reading): Connection {
   async function requireRestoreEpoch(): Promise<void> {

@@ -7,7 +7,7 @@ export interface Gate {
   pass(call: 'read' | 'write'): Promise<void>
 }
 
-/** The same connection, but its reads and transactions go through the gate, so that no service sees half a house. */
+/** The same connection, but its reads and transactions go through the gate, so that no service sees half a venue. */
 export function gated(connection: Connection, gate: Gate): Connection {
   /** The answer itself may be the first sign of a restore. */
   async function read<T>(ask: () => Promise<T>, call: 'read' | 'write' = 'read'): Promise<T> {

@@ -44,7 +44,10 @@ function pack(change: Change): string {
   })
 }
 
-/** Puts changes into the cluster, where any till can replay them. Most are there already, from another till. It stops when the era's key changes, since the round may be over. */
+/**
+ * Puts changes into the cluster, where any till can replay them. Most are there already, from another till. It stops when
+ * the restore epoch's key changes, since the round may be over.
+ */
 export async function handIn(
   connection: Connection,
   { modRevision }: Reading,

@@ -21,7 +21,7 @@ export interface Recovery {
   readonly journal: Pick<ChangeJournal, 'lines'>
   /** True while changes come back, and nobody sells. */
   readonly isUnderWay: Told<boolean>
-  /** Resolves when the till has looked at the era, and no recovery is under way or can go on. */
+  /** Resolves when the till has looked at the restore epoch, and no recovery is under way or can go on. */
   untilOver(onUnderWay?: () => void): Promise<void>
   readonly backgroundJobs: readonly BackgroundJob[]
   close(): Promise<void>

@@ -13,7 +13,7 @@ const waitsAtMostMs = 30_000
 
 /**
  * A command's connection, which journals what it writes: no till may be running. In a restored cluster that no till has
- * seen yet, it first begins the new era, so that its writes count as made since the restore.
+ * seen yet, it first begins the new restore epoch, so that its writes count as made since the restore.
  * @param ownDir undefined on a computer without a till
  */
 export function journaledCommand(connection: Connection, ownDir: string | undefined, log: Log) {

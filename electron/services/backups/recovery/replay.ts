@@ -38,9 +38,9 @@ export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
 
 /**
  * Deals with all changes that were handed in. Each takes one transaction, which also deletes its `handed` key and
- * compares the era. So after a power cut any till goes on, and nothing is replayed twice.
+ * compares the restore epoch. So after a power cut any till goes on, and nothing is replayed twice.
  * @param onBack is called with the audit records of each change that has come back
- * @returns false if the era's key has changed meanwhile
+ * @returns false if the restore epoch's key has changed meanwhile
  */
 export async function replay(
   options: ReplayOptions,
@@ -71,7 +71,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   ): Promise<Op[]> {
     const ops: Op[] = []
     for (const { key, value, erases } of writes) {
-      // An erased e-mail may have another entry in the outbox by now.
+      // An erased email may have another entry in the outbox by now.
       const erased = erases && keys.get(key)
       if (value === undefined) ops.push(...(erased ? removal(erased) : [remove(key)]))
       else if (!kindOf(key)?.traits.onLease) ops.push(put(key, value))
@@ -116,7 +116,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
     return result.succeeded
   }
 
-  /** One change that is too large or damaged must not keep the house from selling. */
+  /** One change that is too large or damaged must not keep the venue from selling. */
   function tryOrList(change: Change): Promise<boolean> {
     const listed = (writes: Write[]) => (err: unknown) => {
       if (err instanceof ClusterFailure && err.reason !== 'malformed') throw err

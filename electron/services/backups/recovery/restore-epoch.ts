@@ -6,13 +6,13 @@ import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keys
 import { comesBack } from '../changes/change'
 import type { Seen } from '../changes/witness'
 
-/** The era's key as the cluster has it now. */
+/** The restore epoch's key as the cluster has it now. */
 export interface Reading {
   era: RestoreEpoch | undefined
   modRevision: number
   clusterId: string
   revision: number
-  /** The cluster was restored, or has lost data, and nobody has begun a new era yet. */
+  /** The cluster was restored, or has lost data, and nobody has begun a new restore epoch yet. */
   wentBack: boolean
 }
 
@@ -35,7 +35,7 @@ export async function readRestoreEpoch(connection: Connection, seen?: Seen): Pro
   return { era: restoreEpoch, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
 }
 
-/** Writes the era's key, or deletes it, unless somebody else was faster. The caller reads it again in either case. */
+/** Writes the restore epoch's key, or deletes it, unless somebody else was faster. The caller reads it again in either case. */
 export async function writeRestoreEpoch(
   connection: Connection,
   { modRevision }: Reading,
@@ -56,13 +56,13 @@ export function firstRestoreEpoch({ clusterId, revision }: Reading): RestoreEpoc
   return { eraId, houseId: eraId, clusterId, from: revision, past: {}, handedIn: [] }
 }
 
-/** A restore skips more revisions than this, and a house writes fewer while a running till does not watch. */
+/** A restore skips more revisions than this, and a venue writes fewer while a running till does not watch. */
 const unwatchedAtMost = 100_000
 
 /**
- * The era that follows `before` in a cluster that went back. It begins with a round.
- * @param watched where the watch of a till ended that ran through the restore. It tells the backup's keys from those
- * of a late message, which has reached the restored cluster.
+ * The restore epoch that follows `before` in a cluster that went back. It begins with a round.
+ * @param watched where the watch of a till ended that ran through the restore. It tells the backup's keys from those of a
+ * late message, which has reached the restored cluster.
  */
 export async function nextRestoreEpoch(
   connection: Connection,
@@ -74,10 +74,10 @@ export async function nextRestoreEpoch(
   for await (const { kvs } of connection.pages('', { keysOnly: true }))
     for (const { key, modRevision, leaseId } of kvs) {
       if (modRevision <= last || modRevision > watched + unwatchedAtMost || leaseId !== undefined) continue
-      // A till enrols before it looks at the era.
+      // A till enrols before it looks at the restore epoch.
       if (comesBack(key) !== 'newest') last = modRevision
     }
-  // A clock that is behind must not put the new era before the old one.
+  // A clock that is behind must not put the new restore epoch before the old one.
   const beganMs = Number.parseInt(before.eraId.replace('-', '').slice(0, 12), 16)
   return {
     eraId: v7({ msecs: Math.max(Date.now(), beganMs + 1) }),
@@ -90,6 +90,6 @@ export async function nextRestoreEpoch(
   }
 }
 
-/** Whether a till must still compare its journal with this era. */
+/** Whether a till must still compare its journal with this restore epoch. */
 export const owesJournal = ({ past, handedIn }: RestoreEpoch, terminalId: string): boolean =>
   Object.keys(past).length > 0 && !handedIn.includes(terminalId)

@@ -32,7 +32,7 @@ interface RoundsOptions extends ReplayOptions {
 /**
  * A till's part in a recovery. In a *round* the tills hand in what the cluster lacks, and one of them replays it. The
  * first round follows the restore. A till that comes later, and knows more, begins another.
- * @returns a function that takes the next step, and says when the era must be read again
+ * @returns a function that takes the next step, and says when the restore epoch must be read again
  */
 export function createRounds(options: RoundsOptions) {
   const { connection, replica, terminalId, journal, before, clock, log } = options

@@ -10,7 +10,7 @@ import { doneIn, journalName } from '../../selling'
 import { openChangeJournal } from '../changes/journal'
 import { readRestoreEpoch } from '../recovery/restore-epoch'
 
-/** A data folder has one till for each house that it has been in, each in its own subfolder. */
+/** A data folder has one till for each venue that it has been in, each in its own subfolder. */
 interface Folders {
   dataDir: string
   /** The subfolder that the till's access names. Default: the data folder itself. */
@@ -22,7 +22,7 @@ interface Folders {
 type VenueIdentity = VenueMarks & { clusterId?: string }
 
 /**
- * Whether the till in `ownDir` belongs to a house; undefined if nothing tells. Paths and computer names prove nothing:
+ * Whether the till in `ownDir` belongs to a venue; undefined if nothing tells. Paths and computer names prove nothing:
  * they change, and a new computer often gets those of the one that it replaces.
  */
 export async function belongsTo(
@@ -43,7 +43,7 @@ export async function belongsTo(
   // The till, or its key, may be younger than the backup.
   const houseId = venue.houseId && (await venueOfJournal(ownDir, log))
   if (houseId && houseId === venue.houseId) return true
-  // A house that went back to a backup below level 5 has a new id.
+  // A venue that went back to a backup below level 5 has a new id.
   if (houseId) return !record && (await hasSoldFor(venue, ownDir)) ? undefined : false
   const seen = await kept.clusterSeen.read()
   if (seen && seen === venue.clusterId) return undefined
@@ -56,7 +56,7 @@ async function venueOfJournal(ownDir: string, log: Log): Promise<string | undefi
   return undefined
 }
 
-/** Whether the till sold for one of the house's events before the house got its id. Both ids begin with their time. */
+/** Whether the till sold for one of the venue's events before the venue got its id. Both ids begin with their time. */
 async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: string): Promise<boolean> {
   const known = new Set(eventIds)
   for await (const { order } of doneIn(join(ownDir, journalName)))
@@ -65,8 +65,8 @@ async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: str
 }
 
 /**
- * The subfolder with this computer's till in a house; undefined if it needs a new one. A computer that joins another
- * does not look at the till of its own nodes, since it may be a clone of that computer.
+ * The subfolder with this computer's till in a venue; undefined if it needs a new one. A computer that joins another does
+ * not look at the till of its own nodes, since it may be a clone of that computer.
  * @throws DataFolderFailure if the identity that was last in use is unreadable
  */
 export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: Folders) {
@@ -79,7 +79,7 @@ export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = ''
   return belongs === false ? undefined : last
 }
 
-/** Chooses where the till keeps its files in this cluster's house, and notes that for commands. @returns the path */
+/** Chooses where the till keeps its files in this cluster's venue, and notes that for commands. @returns the path */
 export async function chooseOwnDir(connection: Connection, folders: Folders): Promise<string> {
   const { dataDir, folder = '', log } = folders
   const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readRestoreEpoch(connection)])
@@ -103,7 +103,7 @@ export const marksIn = ({ state }: Replica) => ({
   tills: [...state.terminals.values()],
 })
 
-/** Calls `leave` when another house has taken the place of the replica's. @returns a function that stops this */
+/** Calls `leave` when another venue has taken the place of the replica's. @returns a function that stops this */
 export function onAnotherVenue(replica: Replica, leave: () => void): () => void {
   const own = marksIn(replica)
   return replica.onChange(({ anew }) => {

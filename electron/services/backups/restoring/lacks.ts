@@ -85,7 +85,7 @@ export function laterOf(backup: SequencesByTerminal, record: AuditRecord): Later
 
 const recordsAtOnce = 500
 
-/** What the running house has beyond a backup. Numbers of audit records outlast a restore, and revisions do not. */
+/** What the running venue has beyond a backup. Numbers of audit records outlast a restore, and revisions do not. */
 export async function laterInVenue(backup: VenueInBackup, connection: Connection): Promise<Laters> {
   const laters: Laters = new Map()
   for (const [till, { lastAudit }] of Object.entries(await readAllSequences(connection)))
@@ -97,7 +97,7 @@ export async function laterInVenue(backup: VenueInBackup, connection: Connection
   return laters
 }
 
-/** What a till's journal of changes has beyond a backup; undefined if it has nothing at all of that house. */
+/** What a till's journal of changes has beyond a backup; undefined if it has nothing at all of that venue. */
 export async function laterInChanges(backup: VenueInBackup, ownDir: string, log: Log) {
   let laters: Laters | undefined
   const isLater = ({ key }: { key: string }) => {

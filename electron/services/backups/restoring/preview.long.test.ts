@@ -40,7 +40,7 @@ async function restore(page: TerminalClient, chosen: Chosen) {
   return progress()
 }
 
-it('counts before and after alike, keeps the newest verified backup, and knows a backup that has more than the house', async () => {
+it('counts before and after alike, keeps the newest verified backup, and knows a backup that has more than the venue', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-preview-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await using till = await launchApp(join(folder, 'till'))

@@ -12,7 +12,7 @@ import { type Laters, laterInChanges, laterInSales, laterInVenue, tally } from '
 
 /**
  * What restoring a backup onto a data folder's own nodes would do.
- * @param running absent where no house runs on them
+ * @param running absent where no venue runs on them
  */
 export async function previewOf(
   { house: venue, orders, violations }: CheckedBackup,

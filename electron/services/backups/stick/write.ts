@@ -57,7 +57,7 @@ async function deviceOf(backupFolder: string): Promise<number | undefined> {
   return found?.dev
 }
 
-/** The key is stored before the first backup for a stick, so a house that is restored from one keeps it. */
+/** The key is stored before the first backup for a stick, so a venue that is restored from one keeps it. */
 async function keyOfVenue(connection: Connection): Promise<string> {
   const known = await connection.get(subject)
   if (known) return setting.read(known).stickKey

@@ -19,7 +19,7 @@ export function clusterChecks(options: {
   connection: Pick<Connection, 'range'>
   status(): TerminalStatus
   health(): ClusterHealth
-  /** Only where the house's computers are the cluster. */
+  /** Only where the venue's computers are the cluster. */
   computers?: readonly Pick<VenueComputer, 'name' | 'role' | 'isOn'>[] | undefined
   /** Brings the status up to date with this till's own disk. */
   lookAtDisk?(): Promise<void>

@@ -11,7 +11,7 @@ const drawer = (number: number, day: string): Drawer => ({
 const checks = (drawers: Drawer[], here?: number, isRequired = true) =>
   shiftChecks(() => ({ drawers, here, today, rules: { ...usualRules, isRequired } }))
 
-it('is not ready without a shift at this till, unless the house needs none', () => {
+it('is not ready without a shift at this till, unless the venue needs none', () => {
   expect(checks([drawer(1, today)]).shift()).toEqual({ is: 'not-ready', state: 'none' })
   expect(checks([], undefined, false).shift()).toEqual({ is: 'ready', state: 'none' })
   expect(checks([drawer(1, today)], 1).shift()).toEqual({ is: 'ready', figure: 1 })

@@ -35,7 +35,7 @@ describe('a signed ticket', () => {
     expect(verifyTicket(impostor.sign(ticket), keysOf)).toEqual({ outcome: 'changed', terminalId: 'T01' })
   })
 
-  it('is refused when its terminal is none of the house', () => {
+  it('is refused when its terminal is none of the venue', () => {
     const stranger = createSigner('T09', newPrivateKey())
     expect(verifyTicket(stranger.sign(ticket), keysOf)).toEqual({
       outcome: 'unknown-terminal',

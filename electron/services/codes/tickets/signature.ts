@@ -50,7 +50,7 @@ export function createSigner(
 export type Verified =
   | { outcome: 'genuine'; ticket: TicketCode }
   | { outcome: 'not-a-ticket' | 'other-version' }
-  /** Signed in the name of a terminal that this house does not have. */
+  /** Signed in the name of a terminal that this venue does not have. */
   | { outcome: 'unknown-terminal'; terminalId: string }
   /** Signed after its key was revoked. */
   | { outcome: 'revoked'; terminalId: string }

@@ -6,7 +6,7 @@ import { type EditOptions, found } from '../../../terminal/edit-record'
 import { editTill } from '../../../terminal/till-record'
 import { verifyTicket } from './signature'
 
-/** Whether one of the house's terminals signed exactly this text, even with a key that was revoked since. */
+/** Whether one of the venue's terminals signed exactly this text, even with a key that was revoked since. */
 export function isSignedIn({ terminals }: ReplicaState, text: string): boolean {
   const { outcome } = verifyTicket(text, terminalId => terminals.get(terminalId)?.ticketKeys ?? [])
   return outcome === 'genuine' || outcome === 'ask' || outcome === 'revoked'

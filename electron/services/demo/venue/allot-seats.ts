@@ -4,7 +4,7 @@ import type { Allot, Allotted } from './allot'
 import type { Random } from './random'
 import type { Show } from './shows'
 
-/** A row while the house fills up; `seats` are in order, from the left. */
+/** A row while the venue fills up; `seats` are in order, from the left. */
 interface FillingRow {
   areaId: string
   areaName: string
@@ -13,7 +13,7 @@ interface FillingRow {
   free: boolean[]
 }
 
-/** People prefer the middle of the house to the sides and the back. */
+/** People prefer the middle of the venue to the sides and the back. */
 const sideways = 0.35
 const backwards = 0.12
 /** The penalty for leaving a single seat free, and how much tastes vary. */

@@ -12,7 +12,7 @@ const moments = [
 ]
 
 it.each(moments)(
-  'the audit and the book-keeper find nothing wrong in a demonstration of %s',
+  'the audit and the report check find nothing wrong in a demo of %s',
   async (_, now) => {
     const connection = (await workerCluster()).connection()
     await loadDemo({ connection, now: Date.parse(now), seed: 1, log })

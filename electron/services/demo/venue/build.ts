@@ -23,9 +23,9 @@ import { lastWeeksTrade } from './week'
 const { venue } = demoVenue
 
 /**
- * The demonstration house as keys and values. Those who can sign in are left out: their passwords are hashed where they
- * are stored. The same `seed` (an integer) and `now` (an instant) give the same bytes; `now` decides the dates, `seed`
- * who bought what and when.
+ * The demo venue as keys and values. Those who can sign in are left out: their passwords are hashed where they are
+ * stored. The same `seed` (an integer) and `now` (an instant) give the same bytes; `now` decides the dates, `seed` who
+ * bought what and when.
  */
 export async function buildDemo({ seed, now }: { seed: number; now: string }): Promise<Entry[]> {
   const nowMs = Date.parse(now)
@@ -85,10 +85,10 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
   ]
 }
 
-/** The tills of the demonstration were set up before any of its evenings was announced. */
+/** The tills of the demo were set up before any of its evenings was announced. */
 const enrolledDaysAgo = 372
 
-/** The customers whom the demonstration names come more often than those who were drawn. */
+/** The customers whom the demo names come more often than those who were drawn. */
 const regulars = [
   ...demoVenue.users.filter(({ role }) => role === 'customer'),
   ...demoVenue.customers,
@@ -164,7 +164,7 @@ function showEntries({ event, areas, ticketTypes }: Show): Entry[] {
   ]
 }
 
-/** Seats the house keeps, entered by the manager the moment the show was announced. */
+/** Seats the venue keeps, entered by the manager the moment the show was announced. */
 function houseBlocks({ event, performance, sections }: Show): Happening[] {
   const occasion = occasionAt(managersTill, Date.parse(event.salesFrom ?? event.start))
   return performance.blocks.map(({ section, row, seats, kind, reason }) => ({

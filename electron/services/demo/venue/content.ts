@@ -21,7 +21,7 @@ const daysAgo = z.number().int().min(0).max(365)
 
 /** Written in euros, kept in cents. */
 const euros = z.number().transform(major => Math.round(major * 100))
-/** One price a price type, in the house's order of price types. */
+/** One price a price type, in the venue's order of price types. */
 const prices = z.array(euros.pipe(amountMinor))
 
 /** One row as an architect would count it: seats from the left of the plan, numbered from 1. */
@@ -128,7 +128,7 @@ const block = z.strictObject({
   reason: z.string(),
 })
 
-/** How much is sold: as a share of the house, or by what is left of it. */
+/** How much is sold: as a share of the venue, or by what is left of it. */
 const performance = z.union([
   z.strictObject({ when, sold: share, blocks: z.array(block).default([]) }),
   z.strictObject({ when, left: z.number().int().min(0), blocks: z.array(block).default([]) }),
@@ -177,7 +177,7 @@ const customers = z.strictObject({
 
 const atTill = z.strictObject({ daysAgo, till: id, amount: euros })
 
-/** The last `days` before today, on which the house has kept shifts. */
+/** The last `days` before today, on which the venue has kept shifts. */
 const week = z.strictObject({
   days: count,
   float: euros,
@@ -193,7 +193,7 @@ const week = z.strictObject({
   giftCards: z.array(z.strictObject({ code: id, amount: euros })),
 })
 
-/** The demonstration house, its programme and its past, as written by hand in `resources/demo`. */
+/** The demo venue, its programme and its past, as written by hand in `resources/demo`. */
 export const demoVenue = venue.parse(venueFile)
 export const demoProductions = programme.parse(programmeFile).productions
 export const lastSeason = programme.parse(lastSeasonFile).productions

@@ -6,7 +6,7 @@ import { keyspace } from '../../../data/keyspace'
 import { demoCustomers, demoVenue } from './content'
 import type { Random } from './random'
 
-/** How many of the customers have told the house each of these. */
+/** How many of the customers have told the venue each of these. */
 const shareWith = {
   email: 0.88,
   phone: 0.7,
@@ -19,7 +19,7 @@ const shareWith = {
 /** These domains are reserved for examples, so no mail to them reaches anybody. */
 const domains = ['example.org', 'example.com', 'example.net']
 
-/** The customers of the house who cannot sign in: those written by hand, and some hundred drawn from lists of names. */
+/** The customers of the venue who cannot sign in: those written by hand, and some hundred drawn from lists of names. */
 export function drawCustomers(random: Random): Profile[] {
   const { drawn, firstNames, surnames, known } = demoCustomers
   const names = random.shuffled(firstNames.flatMap(first => surnames.map(last => `${first} ${last}`)))
@@ -64,7 +64,7 @@ function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, ran
   }
 }
 
-/** The record of a customer who first came at `since`, and was asked then what the house may send them. */
+/** The record of a customer who first came at `since`, and was asked then what the venue may send them. */
 export function customerEntry(customer: Profile, since: string, random: Random): Entry {
   const { email, address, phone } = customer
   const reachedBy = { newsletter: email, post: address, telephone: phone, presenters: email }

@@ -14,7 +14,7 @@ const friday = '2026-11-20T16:45:00.000Z'
 const digestOf = (entries: readonly Entry[]) =>
   createHash('sha256').update(JSON.stringify(entries)).digest('hex')
 
-/** What a demonstration holds, by kind. */
+/** What a demo holds, by kind. */
 function opened(entries: readonly Entry[]) {
   const values = <T>(prefix: string) =>
     entries.filter(({ key }) => key.startsWith(prefix)).map(({ value }) => JSON.parse(value) as T)
@@ -39,7 +39,7 @@ function opened(entries: readonly Entry[]) {
 const demo = await buildDemo({ seed: 7, now: friday })
 const inventory = opened(demo)
 
-describe('the demonstration', () => {
+describe('the demo', () => {
   it('is the same for the same seed and moment, and another for another seed', async () => {
     expect(digestOf(await buildDemo({ seed: 7, now: friday }))).toBe(digestOf(demo))
     const other = opened(await buildDemo({ seed: 8, now: friday }))
@@ -90,7 +90,7 @@ describe('the demonstration', () => {
     expect(wheelchairs.filter(({ kind }) => kind === 'wheelchair').length).toBe(6)
   })
 
-  it('sells every seat of every house by exactly one ticket, at a price for every price type', () => {
+  it('sells every seat of every venue by exactly one ticket, at a price for every price type', () => {
     for (const type of inventory.ticketTypes) expect(type.prices.length).toBe(8)
     const zones = inventory.sections.flatMap(({ rows }) =>
       rows.flatMap(row => row.seats.map(({ zone }) => zone)),
@@ -117,7 +117,7 @@ describe('the demonstration', () => {
 })
 
 describe('its past', () => {
-  it('has customers with histories, whose e-mail addresses reach nobody', () => {
+  it('has customers with histories, whose email addresses reach nobody', () => {
     const { customers, orders } = inventory
     const buyers = new Set(orders.map(({ buyer }) => buyer))
     expect(customers.filter(({ username }) => buyers.has(username)).length).toBeGreaterThan(250)

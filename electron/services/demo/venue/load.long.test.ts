@@ -25,7 +25,7 @@ const sorted = (entries: readonly { key: string; value: string }[]) =>
 const hashed = ['config:demo', ...demoVenue.users.map(({ username }) => keyspace.user.key(username))]
 const withoutPeople = (kvs: readonly KeyValue[]) => sorted(kvs.filter(({ key }) => !hashed.includes(key)))
 
-describe('loading the demonstration', () => {
+describe('loading the demo', () => {
   it('fills an empty cluster with values that can be read, and people who can sign in, once', async () => {
     const connection = (await workerCluster()).connection()
     const sentences: string[] = []
@@ -96,7 +96,7 @@ describe('loading the demonstration', () => {
     expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
   })
 
-  it('gives one demonstration to two that load it at once', async () => {
+  it('gives one demo to two that load it at once', async () => {
     const cluster = await workerCluster()
     const one = cluster.connection()
     const other = cluster.connection(one.namespace)

@@ -11,7 +11,7 @@ import { demoVenue } from './content'
 
 export type DemoOutcome =
   | { outcome: 'loaded'; users: number; keys: number }
-  /** The demonstration is there, complete. */
+  /** The demo is there, complete. */
   | { outcome: 'already-loaded' }
   /** The cluster has users, events or orders of its own; nothing was changed. */
   | { outcome: 'not-empty' }
@@ -31,9 +31,9 @@ const noneUnder = (prefix: string): Compare => ({
 })
 
 /**
- * Fills an empty cluster with the demonstration house, made from `seed` (an integer) and `now` (epoch milliseconds).
- * Nobody can sign in before everything is there: the users are written last. A load that was cut short is completed by
- * the next call, with the seed and the moment it began with.
+ * Fills an empty cluster with the demo venue, made from `seed` (an integer) and `now` (epoch milliseconds). Nobody can
+ * sign in before everything is there: the users are written last. A load that was cut short is completed by the next
+ * call, with the seed and the moment it began with.
  * @param onProgress called with a sentence about the progress.
  * @throws ClusterFailure when the cluster refuses or stays away for about a minute.
  */
@@ -89,7 +89,7 @@ export async function loadDemo(options: {
 
 type DemoNote = { seed: number; asOf: string; users: { username: string; password: string }[] }
 
-/** Writes the marker that the demonstration is being loaded, or finds the marker of an interrupted load. */
+/** Writes the marker that the demo is being loaded, or finds the marker of an interrupted load. */
 async function begin(
   connection: Connection,
   note: DemoNote,

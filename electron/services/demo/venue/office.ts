@@ -33,7 +33,7 @@ export const occasionAt = ({ terminalId, seller }: Till, atMs: number): Occasion
   by: seller,
 })
 
-/** Something that was done in the house's past. */
+/** Something that was done in the venue's past. */
 export interface Happening {
   at: string
   happen(office: Office): void

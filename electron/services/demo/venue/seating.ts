@@ -2,7 +2,7 @@ import type { Seat, SeatKind, Section } from '#shared/halls/venue'
 import type { DemoVenue, SectionPlan } from './content'
 
 /**
- * The sections of the house's hall: every seat with its place on the plan, computed from the row plans. Slots count
+ * The sections of the venue's hall: every seat with its place on the plan, computed from the row plans. Slots count
  * through a section row by row; coordinates are in seat widths, rounded to a hundredth.
  */
 export function hallSections(venue: Pick<DemoVenue, 'venue' | 'hall'>): Section[] {

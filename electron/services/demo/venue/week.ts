@@ -22,7 +22,7 @@ interface Week {
 /**
  * What the last week had beside plain sales: reservations, guest lists, a refund, an exchange, a voucher and gift cards.
  * It changes the audiences' visits. In the end the same places are taken as without it. Nobody buys goods: they would
- * raise the house's level, and older tills could no longer join.
+ * raise the venue's level, and older tills could no longer join.
  */
 export function lastWeeksTrade(week: Week): Happening[] {
   const fromMs = week.calendar.openedDaysAgo(demoWeek.days)

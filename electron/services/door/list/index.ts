@@ -27,7 +27,7 @@ export class DoorList {
   entries = new Map<string, ListedEntry>()
   /** The performances whose orders it has all of, and when that was last known to be so. */
   whole: { eventIds: string[]; atMs: number } | undefined
-  /** How far the house's clock was ahead of this computer's. */
+  /** How far the venue's clock was ahead of this computer's. */
   aheadMs = 0
   /** The disk has an older one. */
   isChanged = false
@@ -118,7 +118,7 @@ export class DoorList {
   /** Whether its guests are being sent home. */
   isOff = (own: Performance): boolean => own.isCancelled || this.hasLeftToday(own)
 
-  /** The day on which those came in who are in the house now. */
+  /** The day on which those came in who are in the venue now. */
   nightOf = (own: Performance, ticketType?: string): string =>
     this.hasLeftToday(own) ? dayText(this.today()) : this.dayOf(own, ticketType).day
 

@@ -31,7 +31,7 @@ export async function editList(
   by: Actor,
   { list, change }: Input<'events', 'editList'>,
 ): Promise<void> {
-  // An older till would still send guests to the house's street.
+  // An older till would still send guests to the venue's street.
   const isAway = 'wanted' in change && typeof change.wanted.where === 'object'
   if (isAway && !(await raiseFor(options, by, formatVersions.changes)))
     throw new Refusal('HOUSE_NOT_RAISED', {})

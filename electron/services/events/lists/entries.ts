@@ -48,7 +48,7 @@ export function distinct(entries: readonly ListEntry[]): ListEntry[] {
 
 /**
  * A list's stored entries, followed by the others that events use which are not over. A list that was never stored has
- * what any event has used. A house without price types has the usual three.
+ * what any event has used. A venue without price types has the usual three.
  */
 export function entriesOf(
   state: ReplicaState,
@@ -77,7 +77,7 @@ export function usesOf(state: ReplicaState, list: ListName, nowMs: number): Map<
   return uses
 }
 
-/** All lists of the house. */
+/** All lists of the venue. */
 export function venueLists(state: ReplicaState, nowMs: number): Record<ListName, UsedEntry[]> {
   const of = (list: ListName) => {
     const uses = usesOf(state, list, nowMs)

@@ -5,7 +5,7 @@ import type { Uses } from '../../../terminal/uses'
 import { distinct, entriesOf, listSetting, withEntries } from './entries'
 
 /**
- * What a transaction that writes these prices must compare and write besides, so that the house's list has their price
+ * What a transaction that writes these prices must compare and write besides, so that the venue's list has their price
  * types. The counter takes its keys from that list.
  */
 export async function listedPrices(

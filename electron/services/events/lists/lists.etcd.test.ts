@@ -24,7 +24,7 @@ const namesIn = (till: TestTerminal, list: ListName) =>
 const storedPriceTypes = async () =>
   (await venue.all(config.priceTypes.key())).flatMap(kv => config.priceTypes.read(kv).types)
 
-describe('the lists of a house', () => {
+describe('the lists of a venue', () => {
   it('keep what two managers add and move at the same time, once each', async () => {
     await using north = await venue.start()
     await using south = await venue.start('T02')

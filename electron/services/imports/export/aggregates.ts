@@ -4,7 +4,7 @@ import { indexOf, type OldEvent, oldDate, oldEventsOf } from './events'
 import { groupsOf } from './groups'
 import type { Stored } from './stored'
 
-/** The house in TickETCD's shape. */
+/** The venue in TickETCD's shape. */
 export function aggregatesOf(stored: Stored) {
   const aggregates = new Map<string, unknown>()
   const append = (key: string, item: unknown) => {
@@ -59,7 +59,7 @@ function addUsers({ users }: Stored, aggregates: Map<string, unknown>): Map<stri
   return oldNames
 }
 
-/** Imported purchases keep their place in their list. The house's own follow by their time. */
+/** Imported purchases keep their place in their list. The venue's own follow by their time. */
 const placeOf = ({ imported, startedAt }: Order) => imported?.n ?? Date.parse(startedAt)
 
 const ticketsOf = (lines: Order['lines'], { tickets }: OldEvent) =>

@@ -8,7 +8,7 @@ import { listKeys } from '../file/shapes'
 import { groupsOf } from './groups'
 import type { Stored } from './stored'
 
-/** An event as TickETCD has it. `tickets` is by the house's id of each type. */
+/** An event as TickETCD has it. `tickets` is by the venue's id of each type. */
 export interface OldEvent {
   id: string
   value: Pick<Event, 'name' | 'description' | 'location' | 'type'> & {
@@ -25,7 +25,7 @@ export interface OldEvent {
 export const oldDate = (instant: string, timeZone: string): string =>
   localAt(Date.parse(instant), timeZone).replace('T', ' ')
 
-/** The events that are or were on sale, by the house's id. */
+/** The events that are or were on sale, by the venue's id. */
 export function oldEventsOf(stored: Stored): Map<string, OldEvent> {
   const typesOf = groupsOf(stored.ticketTypes, type => type.eventId)
   const areasOf = groupsOf(stored.areas, area => area.eventId)

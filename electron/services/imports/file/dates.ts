@@ -5,7 +5,7 @@ const yearLast = /^(?<day>\d\d?)(?<mark>[-/.])(?<month>\d\d?)\k<mark>(?<year>\d{
 const clock =
   /^(?:,?\s+|T)(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>[0-5]\d)(?:\.\d+)?)?\s*(?:(?<half>[ap])\.?m\.?)?\s*(?<zone>Z|UTC|[+-]\d\d:?\d\d)?$/i
 
-/** What a date of the file means. Without a time it is noon, which is that business day in every house. */
+/** What a date of the file means. Without a time it is noon, which is that business day in every venue. */
 export interface Dated {
   atMs: number
   hasTime: boolean

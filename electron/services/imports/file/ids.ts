@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { v5 } from 'uuid'
 
-/* The house's ids follow from TickETCD's, so that a second import finds what the first one wrote. */
+/* The venue's ids follow from TickETCD's, so that a second import finds what the first one wrote. */
 
 export const uuidForm = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 const wholeUuid = new RegExp(`^${uuidForm.source}$`)

@@ -91,7 +91,7 @@ export function shapesIn({ currency, timeZone }: Locale, order: SlashOrder) {
     eventTypes: list(words(listedNames.eventTypes.maxLength)),
     locations: list(words(listedNames.locations.maxLength)),
     ticketTypes: list(words(listedNames.ticketTypes.maxLength)),
-    /** The house has its own index. */
+    /** The venue has its own index. */
     search: z.unknown(),
   }
 }

@@ -21,7 +21,7 @@ export const askingInto =
 
 export interface ShopUser extends Omit<Value<'user'>, 'email'> {
   where: Where
-  /** The username in the house, and the one in TickETCD. */
+  /** The username in the venue, and the one in TickETCD. */
   username: string
   oldName: string
   email: string | undefined

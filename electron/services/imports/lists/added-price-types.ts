@@ -8,7 +8,7 @@ const setting = listSetting('priceTypes')
 const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
   types.flatMap(({ prices }) => prices.map(own => own.priceType))
 
-/** A programme may add price types to the house's list. They go with the last imported performance that has them. */
+/** A programme may add price types to the venue's list. They go with the last imported performance that has them. */
 export function openAddedPriceTypes({ connection, replica, clock }: Parts, events: readonly Held[]) {
   const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
   const ofVenue = entriesOf(replica.state, 'priceTypes', clock.now())

@@ -87,7 +87,7 @@ export async function customerShelf(
     const hasOtherId = ({ value }: Person) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
     // A buyer who has only a name is not the customer who had a number.
     const isNumbered = ({ value }: Person) => fillsOnly && !oldId && !address && value.brought?.oldId
-    // Two rows of one file with two e-mail addresses are two people, as are two numbers of the old system.
+    // Two rows of one file with two email addresses are two people, as are two numbers of the old system.
     const isOther = (held: Person) =>
       email &&
       held.value.email &&
@@ -107,7 +107,7 @@ export async function customerShelf(
       consents?.newsletter &&
       !(consents.newsletter.isGiven && (phone ?? oldId ?? entry.address))
     const found =
-      // The house's own export has the username as the number.
+      // The venue's own export has the username as the number.
       [byName.get(oldId ?? '')].find(held => held && isAlike(entry, held.value)) ??
       // A list of tickets often has a short or an earlier name beside the number.
       customers(under('#', oldId)).find(
@@ -224,7 +224,7 @@ export async function customerShelf(
     }
     const held = keptOf(found)
     const had = held.value
-    // What the house has typed stays, and only its gaps are filled.
+    // What the venue has typed stays, and only its gaps are filled.
     const replaces =
       !fillsOnly &&
       isFromFiles(had) &&
@@ -245,7 +245,7 @@ export async function customerShelf(
       !isAlike(entry, had) &&
       (!sharesWord(entry, had) || hasOtherFirstName(entry, had)) &&
       !(oldId && oldId === had.brought?.oldId)
-    // Another person at the address answers only for its e-mails.
+    // Another person at the address answers only for its emails.
     const { newsletter } = entry.consents ?? {}
     const answering: Customer = isStranger ? { ...entry, consents: newsletter && { newsletter } } : entry
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
@@ -271,7 +271,7 @@ export async function customerShelf(
     if (said.email && isFurtherAddress) fields.notes = withLines(fields.notes, said.email)
     // Several columns share the notes, so a line that a file lacks may be an empty cell.
     if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
-    // A later file finds the customer by this number. The house's own export has the username in its place.
+    // A later file finds the customer by this number. The venue's own export has the username in its place.
     const getsNumber =
       !fillsOnly && !had.brought?.oldId && oldId !== had.username && under('#', oldId).length === 0
     const value = changed(had, fields, importId, getsNumber ? oldId : undefined)

@@ -9,7 +9,7 @@ import { firstNames } from '../../settings'
 import { termsOf } from '../venue/terms'
 import { listedPriceType, newPriceType } from './price-types'
 
-/* A file has a performance's prices by the names of its places; the house has them by ticket type. */
+/* A file has a performance's prices by the names of its places; the venue has them by ticket type. */
 
 type Performance = Entry<'events'>
 
@@ -112,7 +112,8 @@ export function placesOf(
     const isFree = (own: { priceType: string }) =>
       [{ priceType }, ...further].every(had => had.priceType !== own.priceType)
     for (const other of there) {
-      // Two columns may mean one of the house's price types, such as `OAP` and `Concession`. The one with its name gets it.
+      // Two columns may mean one of the venue's price types, such as `OAP` and `Concession`. The one with its name gets
+      // it.
       const listed = listedPriceType(state, other.name)
       const isOthers = there.some(
         own => own !== other && newPriceType(own.name).priceType === listed?.priceType,

@@ -17,7 +17,10 @@ const afterHead = /(?<=\p{L}) ?(\+|&| (with|accompan\w+|escorting|incl?\w*\.?|pl
 
 const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 
-/** The house's price type that a file's name for a price has in it, also in the plural or in short. `Student concession` is a student's. */
+/**
+ * The venue's price type that a file's name for a price has in it, also in the plural or in short. `Student concession`
+ * is a student's.
+ */
 export function listedPriceType(state: ReplicaState, said: string) {
   const listed = singlePriceTypes(state)
   const whole = ` ${folded(said)} `
@@ -36,7 +39,7 @@ export function listedPriceType(state: ReplicaState, said: string) {
 
 export const newPriceType = (said: string) => ({ priceType: slugOf(said) || 'other', name: said })
 
-/** The price type that the house gives tickets away with, if it has one by a usual name. */
+/** The price type that the venue gives tickets away with, if it has one by a usual name. */
 const compType = (state: ReplicaState) => listedPriceType(state, 'comp complimentary freikarte ehrenkarte')
 
 /** Doors and exchanges go by the price type. Without one of that name, it is the usual one, or a comp if it cost nothing. */

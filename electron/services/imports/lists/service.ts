@@ -38,7 +38,7 @@ const keptMs = 30_000
 
 export type Imports = Service<'imports', 'list' | 'bring' | 'takeBack' | 'all'>
 
-/** Lists that a house brings from another system. The page or the command has read the file, and sends its entries. */
+/** Lists that a venue brings from another system. The page or the command has read the file, and sends its entries. */
 export function createImports(parts: Parts): Imports {
   const { connection, replica, auditLog, clock } = parts
   /** What the last part worked with, kept for the next one. */
@@ -104,7 +104,7 @@ export function createImports(parts: Parts): Imports {
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.prices) priced.push({ n, prices: taken.prices })
         if (taken.refused) refused.push({ ...taken.refused, n })
-        // The proof needs all that the house has left as they are.
+        // The proof needs all that the venue has left as they are.
         const isShown = fate === 'kept' || fate === 'came-in' || (isTrial && here.length < listedAtMost)
         if (isShown && taken.here) here.push({ n, entry: taken.here, after: taken.after })
         const { counts } = traitsOf(fate)

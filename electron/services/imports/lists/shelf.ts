@@ -36,11 +36,11 @@ export interface Write {
 export interface Taken<Value extends Stored = Stored> {
   fate: Fate
   refused?: Omit<RefusedEntry, 'n'> | undefined
-  /** What the house had before, if the entry differs from it. */
+  /** What the venue had before, if the entry differs from it. */
   here?: ListEntry | undefined
   /** What it has afterwards, if it may keep a part of that. */
   after?: ListEntry | undefined
-  /** The prices of its tickets, if the house has set them. */
+  /** The prices of its tickets, if the venue has set them. */
   prices?: number[] | undefined
   /** The record that the entry is, for those shelves that others build on. */
   held?: Held<Value>
@@ -130,7 +130,7 @@ function textOf(value: unknown): string {
 const markOf = ({ brought: _, v: __, since: ___, ...fields }: Stored) =>
   hash('sha256', textOf(fields), 'base64url').slice(0, 16)
 
-/** Whether the house has left a record as the last import left it. */
+/** Whether the venue has left a record as the last import left it. */
 export const isUntouched = (value: Stored): boolean => value.brought?.mark === markOf(value)
 
 /** Whether all that a record says came from files, so that a later file may replace it. */

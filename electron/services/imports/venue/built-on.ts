@@ -32,7 +32,7 @@ const {
 const kindOf = ({ key }: KeyValue) => key.slice(0, key.indexOf(':'))
 const isOf = (kv: KeyValue, ...kinds: { name: string }[]) => kinds.some(({ name }) => name === kindOf(kv))
 
-/** Reads the whole house. Any key that names a person, an event or an order of the import is built on it. */
+/** Reads the whole venue. Any key that names a person, an event or an order of the import is built on it. */
 export async function holdingsOf(run: Run): Promise<Holdings> {
   const own = new Map<string, KeyValue[]>()
   const of: Holdings['of'] = ({ name }) => own.get(name) ?? []

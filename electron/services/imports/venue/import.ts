@@ -15,7 +15,7 @@ import { type Importer, openRun } from './run'
 import { type Missing, missingOf } from './survey'
 import { prepareVenue, termsOf } from './terms'
 
-/** A file, and all that does not add up in it or beside the house. */
+/** A file, and all that does not add up in it or beside the venue. */
 export interface Checked {
   read: number
   shop: Shop
@@ -50,7 +50,7 @@ export async function findImport(connection: Connection, isIt: (record: StoredIm
 }
 
 /**
- * Compares TickETCD's data with the house, and writes what is missing, unless it is a trial or something must be asked.
+ * Compares TickETCD's data with the venue, and writes what is missing, unless it is a trial or something must be asked.
  * @throws ImportFailure
  */
 export async function importInto(

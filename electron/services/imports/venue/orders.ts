@@ -60,7 +60,7 @@ function* pastSales(
         buyer: purchase?.buyer.username,
         currency: terms.currency,
         lines,
-        // The money went through no drawer, card terminal or account of this house.
+        // The money went through no drawer, card terminal or account of this venue.
         paid: { method: 'other' },
         imported: purchase && { date: purchase.date.text, n: purchase.n },
       }

@@ -15,10 +15,7 @@ export interface Importer {
   by: Actor
 }
 
-/**
- * Writes for one import, one transaction after another. Each leaves a house that passes the audit, so a run may die
- * anywhere.
- */
+/** Writes for one import, one transaction after another. Each leaves a venue that passes the audit, so a run may die anywhere. */
 export interface Run {
   readonly connection: Connection
   /** Who imports, and the audit trail that says so. */

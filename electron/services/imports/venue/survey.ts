@@ -5,10 +5,10 @@ import { withoutAddress } from '../file/read-shop'
 import { askingInto, type Shop, type ShopEvent, type ShopUser } from '../file/shop'
 import type { Run } from './run'
 
-/** The part of a file that the house does not have yet. `sales` has all that are the import's, written or not. */
+/** The part of a file that the venue does not have yet. `sales` has all that are the import's, written or not. */
 export type Missing = Omit<Shop, 'lists' | 'unreadFields'>
 
-/** Compares a file with the house. What another import or a till has made is never changed. */
+/** Compares a file with the venue. What another import or a till has made is never changed. */
 export async function missingOf(shop: Shop, run: Run): Promise<Missing> {
   const { connection } = run
   const questions: Missing['questions'] = []

@@ -14,7 +14,7 @@ import type { Shop } from '../file/shop'
 
 export type Terms = StoredImport['terms']
 
-/** What a till would show of the house now. */
+/** What a till would show of the venue now. */
 export async function readVenueState(connection: Connection, log: Log): Promise<ReplicaState> {
   // A replica would wait for ever for a cluster that does not answer.
   await connection.get('venue:')
@@ -25,7 +25,7 @@ export async function readVenueState(connection: Connection, log: Log): Promise<
 
 const known = new WeakMap<ReplicaState, { revision: number; priceTypes: ListEntry[] }>()
 
-/** The house's price types for one person. Finding them goes through all events, and an import asks for each ticket. */
+/** The venue's price types for one person. Finding them goes through all events, and an import asks for each ticket. */
 export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
   const last = known.get(state)
   if (last?.revision === state.revision) return last.priceTypes
@@ -34,7 +34,7 @@ export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
   return priceTypes
 }
 
-/** The house's own clock, currency and first price type, unless the flags say otherwise. */
+/** The venue's own clock, currency and first price type, unless the flags say otherwise. */
 export function termsOf(state: ReplicaState, given: Partial<Locale>): Terms {
   const venue = venueOf(state)
   const usual = singlePriceTypes(state).find(({ fromCount }) => !fromCount)
@@ -48,7 +48,7 @@ export function termsOf(state: ReplicaState, given: Partial<Locale>): Terms {
   }
 }
 
-/** Gives a cluster without a house one, and adds the file's static lists to the house's. Taking back leaves both. */
+/** Gives a cluster without a venue one, and adds the file's static lists to the venue's. Taking back leaves both. */
 export async function prepareVenue(
   connection: Connection,
   state: ReplicaState,

@@ -34,7 +34,7 @@ export interface Item {
 /** The text of a receipt or an invoice. */
 export interface BillPaper {
   venue: PaperVenue
-  /** The house's tax number and bank account, a line each. */
+  /** The venue's tax number and bank account, a line each. */
   issuer: string[]
   title: string
   number: string
@@ -125,7 +125,7 @@ export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string,
     amount: '–',
   }))
 
-/** The house's own note may wish a good show too, so an order does not get it once it has ended or its show is over. */
+/** The venue's own note may wish a good show too, so an order does not get it once it has ended or its show is over. */
 function thanksFor(order: Order, venue: PaperVenue, changedAt?: string): string {
   const { text } = wordingOf(venue)
   if (order.lines.length === 0) return venue.note ?? text.plainThanks
@@ -315,7 +315,7 @@ function settlementOf(order: Order, venue: PaperVenue): Sum[] {
   const visits = [...new Set(taken.map(({ receipt }) => receipt))].map(number =>
     taken.filter(({ receipt }) => receipt === number),
   )
-  /** A refund that the guest has left to the house moves no money, so its sum stands outside the column. */
+  /** A refund that the guest has left to the venue moves no money, so its sum stands outside the column. */
   const refunded = (method: Payment['method'], isDue: boolean, minor: number, receipt?: string): Sum => {
     const isLeft = method === 'donation'
     const name = isLeft

@@ -5,7 +5,7 @@ import { type Signatures, zSignature } from './signatures'
 import { issuerOf, type PaperVenue, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** A paper of the drawer under the house's name. */
+/** A paper of the drawer under the venue's name. */
 export interface HeadedPaper extends DrawerPaper {
   venue: PaperVenue
   issuer: string[]

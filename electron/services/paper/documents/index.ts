@@ -67,7 +67,7 @@ export function documentsOf(options: {
   handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
   const { connection, replica, auditLog, signing, signer, isCopy, handOut } = options
-  /** The house issues an order's papers. Only a ticket is headed by its event's venue. */
+  /** The venue issues an order's papers. Only a ticket is headed by its event's venue. */
   const issuingVenueOf = (order: Order): PaperVenue => {
     const venue = paperVenue(replica.state)
     const isReservation = order.status === 'reserved' && !order.invoice

@@ -25,7 +25,7 @@ export interface TicketPaper {
   doors: string | undefined
   /** The hall or other place; empty where the event is gone. */
   location: string
-  /** Street and town of a place away from the house; else empty. */
+  /** Street and town of a place away from the venue; else empty. */
   awayAddress: string
   areaName: string
   /** Printed in large letters. Without a seat, the area is printed large instead. */
@@ -69,7 +69,7 @@ const onTicket: Record<
   currency: 'own-place',
 }
 
-/** What a ticket says of its event's place. Away from the house, the house's street would mislead the guest. */
+/** What a ticket says of its event's place. Away from the venue, the venue's street would mislead the guest. */
 export function locatedAt(
   place: EventPlace | undefined,
   venue: PaperVenue,
@@ -135,7 +135,7 @@ export function ticketPaper(
   }
 }
 
-/** Shows how the house's tickets will look, and gives the scanner a known code. */
+/** Shows how the venue's tickets will look, and gives the scanner a known code. */
 export function testTicketPaper(ofBooks: PaperVenue, now: string): TicketPaper {
   const venue = { ...ofBooks, language: languageFor('tickets', ofBooks.languages) }
   const { text, longDate, shortDate, timeOfDay } = wordingOf(venue)

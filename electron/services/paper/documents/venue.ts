@@ -4,7 +4,7 @@ import { allEnglish, languageFor, type VenueLanguages } from '#shared/base/venue
 import { catalogues } from '#shared/languages/all'
 import { placeIn, type ReplicaState, settingOf, venueOf } from '../../../data/replica'
 
-/** The house's details, printed on every paper. */
+/** The venue's details, printed on every paper. */
 export interface PaperVenue {
   name: string
   /** Street and town, if set. */
@@ -13,10 +13,10 @@ export interface PaperVenue {
   bankAccount?: string | undefined
   /** The IANA zone of printed times. */
   timeZone: string
-  /** The language of this paper: that of the house's books, or on a ticket the guest's. */
+  /** The language of this paper: that of the venue's books, or on a ticket the guest's. */
   language: Language
   languages: VenueLanguages
-  /** The colour of the house, such as `#1f4fd6`. */
+  /** The colour of the venue, such as `#1f4fd6`. */
   accent: string
   /** A sentence at the foot of every paper. */
   note?: string | undefined
@@ -26,7 +26,7 @@ export interface PaperVenue {
   locations?: ReadonlyMap<string, string>
 }
 
-/** The house's tax number and bank account, a line each. */
+/** The venue's tax number and bank account, a line each. */
 export function issuerOf({ language, taxNumber, bankAccount }: PaperVenue): string[] {
   const text = catalogues[language].paperText
   return [taxNumber && text.taxNumber(taxNumber), bankAccount && text.bankAccount(bankAccount)].flatMap(
@@ -36,7 +36,7 @@ export function issuerOf({ language, taxNumber, bankAccount }: PaperVenue): stri
 
 const defaultAccent = '#1f4fd6'
 
-/** The house of an event, or the one this cluster sells for, as its papers show it. */
+/** The venue of an event, or the one this cluster sells for, as its papers show it. */
 export function paperVenue(state: ReplicaState, venueId?: string): PaperVenue {
   const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
@@ -57,7 +57,7 @@ export function paperVenue(state: ReplicaState, venueId?: string): PaperVenue {
   }
 }
 
-/** Where these tickets' events are. The head of the paper has the house's own address. */
+/** Where these tickets' events are. The head of the paper has the venue's own address. */
 export function locationsOf(state: ReplicaState, lines: readonly { eventId: string }[]): Map<string, string> {
   const locations = new Map<string, string>()
   for (const eventId of new Set(lines.map(line => line.eventId))) {
@@ -68,7 +68,7 @@ export function locationsOf(state: ReplicaState, lines: readonly { eventId: stri
   return locations
 }
 
-/** The lines under the house's name on a letter. */
+/** The lines under the venue's name on a letter. */
 export function letterheadOf(state: ReplicaState): string[] {
   const venue = paperVenue(state)
   return [...(venue.address ? [venue.address] : []), ...issuerOf(venue)]

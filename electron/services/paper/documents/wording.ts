@@ -2,7 +2,7 @@ import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
 import type { PaperVenue } from './venue'
 
-/** The words and formats of a paper, in its language. Dates are on the house's clock. */
+/** The words and formats of a paper, in its language. Dates are on the venue's clock. */
 export function wordingOf({ language, languages, timeZone }: PaperVenue) {
   const { paperText: text, format, methodWords, stateWords } = catalogues[language]
   const ofVenue = catalogues[languageFor('books', languages)].paperText
@@ -14,7 +14,7 @@ export function wordingOf({ language, languages, timeZone }: PaperVenue) {
     stateWords,
     formatMoney: format.formatMoney,
     named: namesIn(language, languages.names),
-    /** A foreign ticket has the house's word too, for the staff at the door: `Reihe / Row`. */
+    /** A foreign ticket has the venue's word too, for the staff at the door: `Reihe / Row`. */
     forDoor: (label: 'row' | 'seat' | 'door' | 'entry' | 'date') =>
       [...new Set([text[label], ofVenue[label]])].join(' / '),
     /** `Friday 20 November 2026` */

@@ -113,7 +113,7 @@ it('calls a guest list’s ticket complimentary, unless the guest has paid for i
   expect([priceOn(0), priceOn(5_00)]).toEqual(['Complimentary', line().priceName])
 })
 
-it('names a place without an address on the page and on stock, and not the house’s street', async () => {
+it('names a place without an address on the page and on stock, and not the venue’s street', async () => {
   const { createCanvas } = await loadCanvas()
   const place = { name: 'The Park', addressLine: '', line: 'The Park' }
   const paper = ticketPaper(order(), line(), {

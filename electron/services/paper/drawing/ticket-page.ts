@@ -10,7 +10,7 @@ import { ink, type Pen } from './pen'
 export const ticketPage = { width: 595.28, height: 280.63 }
 export const ticketsOnSheet = 3
 
-/** The width of the band in the house's colour, which carries the house's name. */
+/** The width of the band in the venue's colour, which carries the venue's name. */
 const band = 40
 const left = 62
 /** Where the stub with the code begins. */

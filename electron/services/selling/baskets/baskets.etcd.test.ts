@@ -53,7 +53,7 @@ describe('more time', () => {
     await expect.poll(() => claimOf(0)).toBeUndefined()
   })
 
-  it('is given as often as the house allows, and then refused', async () => {
+  it('is given as often as the venue allows, and then refused', async () => {
     await settings({ maxExtensions: 2 })
     await using till = await start()
     const { basketId } = await held(till, 0)
@@ -132,7 +132,7 @@ describe('a basket put aside', () => {
       customerName: 'Ms Okafor',
       forMs: 120_000,
     })
-    // No longer than the house allows, and the lease two minutes longer.
+    // No longer than the venue allows, and the lease two minutes longer.
     expect(await venue.keys.leases.timeToLive(aside.leaseId)).toBeLessThanOrEqual(180)
     before.crash()
     await using after = await start()

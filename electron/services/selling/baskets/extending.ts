@@ -20,7 +20,7 @@ export interface Extending {
   extend(seller: Seller, input: { basketId: string; newBasketId: string }): Promise<OpenBasket>
 }
 
-/** The basket's number of extensions, including this one. @throws Refusal above the house's limit */
+/** The basket's number of extensions, including this one. @throws Refusal above the venue's limit */
 export function oneMore(replica: Replica, stored: { extensions?: number | undefined }): number {
   const { maxExtensions } = holdLimits(replica)
   const extensions = (stored.extensions ?? 0) + 1
@@ -46,7 +46,7 @@ export function createExtending(options: ExtendingOptions): Extending {
       throw baskets.adopt(basket, await connection.get(basket.key))
     })
     if (leftMs === undefined) return undefined
-    // The house's hold time may have changed since the lease was granted, but a lease's TTL is fixed.
+    // The venue's hold time may have changed since the lease was granted, but a lease's TTL is fixed.
     const forMs = Math.min(leftMs, holdTtlMs())
     const deadline = clock.monotonic() + forMs
     const { modRevision: basketRevision, leaseId } = basket

@@ -10,7 +10,7 @@ import { waitsAs } from './waiting'
 
 /** What a cashier does with a basket that is not to be sold here and now. The page draws `newBasketId`. */
 export interface PassingOn {
-  /** Keeps the basket for somebody who comes back, for `forMs` or as long as the house allows. */
+  /** Keeps the basket for somebody who comes back, for `forMs` or as long as the venue allows. */
   putAside(seller: Seller, input: Input<'baskets', 'putAside'>): Promise<OpenBasket>
   /** Takes a basket that waits, here or at any other terminal, to be sold here. */
   recall(

@@ -157,7 +157,7 @@ describe('a group', () => {
     expect((await venue.keys.range('claim:', 'claim;')).count).toBe(3)
   })
 
-  /** What a till that holds nothing would be given of an empty house. */
+  /** What a till that holds nothing would be given of an empty venue. */
   const bestAlone = async (size: number) => {
     const namespace = venue.cluster.freshNamespace()
     await openSmallVenue(venue.cluster.connection(namespace))

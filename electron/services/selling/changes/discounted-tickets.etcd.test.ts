@@ -10,7 +10,7 @@ import { smallVenue } from '../../../tools/testing/venue'
 import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 /*
- * Money of tickets that were made cheaper, given back and exchanged, in a house with a fee of 1.50 a ticket and 23 % of
+ * Money of tickets that were made cheaper, given back and exchanged, in a venue with a fee of 1.50 a ticket and 23 % of
  * tax in every price. The recital costs 40.00, for a child 20.00; the evening is another event.
  */
 

@@ -114,7 +114,7 @@ export async function planned(
   return { order, deal: saleSummary, others, ...made }
 }
 
-/** An imported reservation has no seller in the house, until one takes its money. It goes on naming who made it. */
+/** An imported reservation has no seller in the venue, until one takes its money. It goes on naming who made it. */
 const withSeller = ({ order, action }: StepPlan, by: Approved): Order =>
   action === 'sale' && order.terminalId === tillElsewhere ? { ...order, seller: by.username } : order
 

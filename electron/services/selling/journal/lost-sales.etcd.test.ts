@@ -186,7 +186,7 @@ it('lists every sale where the cluster was restored by hand to before the first 
   const till = await venue.start()
   const { orderId } = await sell(till, 1)
   await forget()
-  // The same house, of which nothing but the event is known.
+  // The same venue, of which nothing but the event is known.
   await enrol('T01')
   const again = await venue.start('T01', { dataDir: till.dataDir })
   const keeping = keep(again)

@@ -23,7 +23,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const { connection, replica, terminalId, auditLog, journalPath, seen, log } = options
   const ownKey = keyspace.terminal.key(terminalId)
   let noted = Promise.resolve()
-  /** A cluster that knows nothing of what was sold here, and so may be another house's. */
+  /** A cluster that knows nothing of what was sold here, and so may be another venue's. */
   let stranger: string | undefined
 
   /** The cluster id that this terminal last compared its journal with; undefined while the terminal has no record. */

@@ -13,9 +13,9 @@ const namedPlaces = 12
 
 /**
  * Looks in the cluster for everything that the journal at `path` has as done.
- * @param options.isOurs whether the cluster is surely this house's: else it must know an order, or an event of one
+ * @param options.isOurs whether the cluster is surely this venue's: else it must know an order, or an event of one
  * @returns the missing sales and steps; undefined if the cluster knows nothing of this journal, and so may be another
- * house's
+ * venue's
  */
 export async function missingSales(options: {
   connection: Connection

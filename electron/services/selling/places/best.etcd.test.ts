@@ -165,7 +165,7 @@ describe('asking for the best', () => {
     expect(await refusalOf(holdBest(till, 1))).toMatchObject({ code: 'SOLD_OUT', data: { left: 0 } })
   })
 
-  it('does not call a house sold out that its picture has not seen yet', async () => {
+  it('does not call a venue sold out that its picture has not seen yet', async () => {
     await open({ rows: 1, blocks: [3] })
     await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
     const till = await start(1, [proxy.address])

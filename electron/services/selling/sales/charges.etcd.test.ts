@@ -7,9 +7,7 @@ import { cash, newSale, seats, standing, type TestTerminal } from '../../../tool
 import { smallVenue } from '../../../tools/testing/venue'
 import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
-/*
- * A house that puts a fee on every ticket, and whose prices have a tax in them: 1.50 a ticket, and 23 %.
- */
+/* A venue that puts a fee on every ticket, and whose prices have a tax in them: 1.50 a ticket, and 23 %. */
 
 const { eventId, hall, floor } = smallVenue
 const feeMinor = 1_50
@@ -45,7 +43,7 @@ async function sold(slots: number[], vouchers: string[] = []): Promise<Order> {
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const to = { method: 'cash' as const }
 
-describe('a house with a fee', () => {
+describe('a venue with a fee', () => {
   it('puts it on every ticket, held or sold at once, and says how much tax is in all of it', async () => {
     const order = await sold([0, 1])
     expect(order).toMatchObject({
@@ -122,7 +120,7 @@ describe('a house with a fee', () => {
     })
   })
 
-  it('gives it back for an event that the house cancels', async () => {
+  it('gives it back for an event that the venue cancels', async () => {
     const { orderId } = await sold([0, 1])
     await till.events.cancel({ username: 'ines' }, { eventId })
     await till.events.cancellations.look()

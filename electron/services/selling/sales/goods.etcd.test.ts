@@ -145,7 +145,7 @@ it('cancels what is left of a card that a manager issued with a wrong sum', asyn
   await refused(issue('G1', 50_00), 'CODE_TAKEN')
 })
 
-it('raises a house without older tills with its first goods, at a cashier’s till, and not before', async () => {
+it('raises a venue without older tills with its first goods, at a cashier’s till, and not before', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   expect((await venue.cashier.system.welcome()).goods?.isRaised).toBe(true)
   await sellFor(venue.cashier, 'cash')
@@ -154,7 +154,7 @@ it('raises a house without older tills with its first goods, at a cashier’s ti
   expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
-it('raises a house without older tills with the first goods that are put aside, and not with a basket of tickets alone', async () => {
+it('raises a venue without older tills with the first goods that are put aside, and not with a basket of tickets alone', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   const putAside = async (slot: number, more = {}) => {
     const { basketId } = await holdSeats(venue.cashier, slot)
@@ -212,7 +212,7 @@ it('keeps the vouchers, buyer and language of a basket that is put aside', async
   })
 })
 
-it('sells no goods beside an older till until the house is raised, and stores plain orders as it reads them', async () => {
+it('sells no goods beside an older till until the venue is raised, and stores plain orders as it reads them', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   const { manager: page } = venue
   await enrolOlderTill(venue.keys)

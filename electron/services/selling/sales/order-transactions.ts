@@ -67,7 +67,7 @@ export interface Sale {
   goods?: Order['goods']
   making: Making
   discounts: Order['discounts']
-  /** The house's fee, tax and cash rounding. */
+  /** The venue's fee, tax and cash rounding. */
   charges: Charges
   /** Keys beside order, ledger and basket that the transaction compares and writes: gift cards, vouchers. */
   others: readonly Other[]

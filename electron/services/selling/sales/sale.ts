@@ -59,11 +59,11 @@ export function saleOf(
   }
 }
 
-/** The house's time, so that a till with a wrong clock sells during the same period as the others. */
+/** The venue's time, so that a till with a wrong clock sells during the same period as the others. */
 export const venueTimeNow = ({ replica, clock }: SalesOptions) =>
   venueClockMs(replica.state.presences, clock.now())
 
-/** What these tickets and goods cost with the house's current fee and tax. */
+/** What these tickets and goods cost with the venue's current fee and tax. */
 export const priced = ({ replica }: SalesOptions, tickets: Priced & Pick<Order, 'currency' | 'goods'>) => {
   const charges = venueCharges(replica.state)
   const { fees, taxes } = charged(tickets, charges)

@@ -6,7 +6,7 @@ import type { Op } from '../../../cluster/etcd/model'
 import { put, remove } from '../../../cluster/etcd/txn'
 import { keyspace, oldCodePrefix } from '../../../data/keyspace'
 
-/** A party's one barcode stays with those who have yet to pay. The others get tickets of the house. */
+/** A party's one barcode stays with those who have yet to pay. The others get tickets of the venue. */
 function withPartyCodesKept(
   tickets: readonly OldTicket[],
   isGoing: (own: OldTicket) => boolean,

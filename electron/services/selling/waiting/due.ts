@@ -19,12 +19,12 @@ interface Due {
   tickets: Ticket[]
 }
 
-/** Where the house differs from the replica: `taken` places count as claimed, and `own` ones as free. */
+/** Where the venue differs from the replica: `taken` places count as claimed, and `own` ones as free. */
 type Besides = Record<'taken' | 'own', readonly Place[]>
 
 /**
  * Deals an event's free places out to its waiting list, in order. A wish that does not fit is passed over, and keeps its
- * turn. Nothing is drawn at random, so all tills that see the same house get the same result.
+ * turn. Nothing is drawn at random, so all tills that see the same venue get the same result.
  * @param alsoFree claimed places to deal out too
  */
 export function dueAt(
@@ -35,7 +35,7 @@ export function dueAt(
 ): Due[] {
   const due: Due[] = []
   const taken: Place[] = []
-  /** A long list has few different wishes, and each search goes through the whole house. */
+  /** A long list has few different wishes, and each search goes through the whole venue. */
   const unmet = new Set<string>()
   for (const entry of lineAt(state, eventId, nowMs)) {
     const shape = [entry.count, entry.ticketType, entry.hasWheelchair, entry.maySitApart].join()

@@ -134,7 +134,7 @@ export function createAccess(options: {
     for (const listener of listeners) listener(next)
   }
 
-  /** @returns undefined if no keeper made the code */
+  /** @returns undefined if no node agent made the code */
   async function joinComputers(code: string) {
     const read = readCode(code)
     if (!('invitation' in read)) return undefined
@@ -191,14 +191,14 @@ export function createAccess(options: {
       return { saved: true, nodes: [] }
     },
 
-    /** Like `join`, for this till's own house on another computer. The terminal must start again. */
+    /** Like `join`, for this till's own venue on another computer. The terminal must start again. */
     async rejoin(code: string): Promise<void> {
       const next = (await joinComputers(code)) ?? (await joinInviter(code))
       await queue.execute(() => store.write(next, folder))
       inUse = next
     },
 
-    /** Saves that the cluster in use is now reached through a keeper, and switches to it once `start` has started it. */
+    /** Saves that the cluster in use is now reached through a node agent, and switches to it once `start` has started it. */
     async share<T>({ endpoints, namespace, keeper }: Joined, start: () => Promise<T>): Promise<T> {
       const next = { endpoints, namespace, keeper, hosts: undefined, credentials: undefined }
       await queue.execute(() => store.write(next, folder))
@@ -207,7 +207,7 @@ export function createAccess(options: {
       return started
     },
 
-    /** The keeper remembers the voters, so they are not saved here. */
+    /** The node agent remembers the voters, so they are not saved here. */
     followVoters(endpoints: readonly string[]): void {
       if (isDeepStrictEqual(endpoints, inUse.endpoints)) return
       inUse = { ...inUse, endpoints }

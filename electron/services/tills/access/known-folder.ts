@@ -6,8 +6,8 @@ import type { Log } from '../../../platform/logging/log'
 export type KnownTill = Pick<StoredTerminal, 'terminalId' | 'folder' | 'folderId'>
 
 /**
- * Whether a cluster has enrolled this till with this data folder. If so, the cluster is the same house, restored at
- * other addresses, and the till keeps its identity.
+ * Whether a cluster has enrolled this till with this data folder. If so, the cluster is the same venue, restored at other
+ * addresses, and the till keeps its identity.
  * @throws ClusterFailure
  */
 export async function isKnownTo(

@@ -44,7 +44,7 @@ export async function stayLetIn(options: {
   /** Switches to this access. */
   use(access: ClusterAccess): Promise<void>
   onShutOut(): void
-  /** Joins the house's computers with this code, which ends the need for the inviter. */
+  /** Joins the venue's computers with this code, which ends the need for the inviter. */
   moveOver(code: string): Promise<void>
   signal: AbortSignal
   log: Log

@@ -28,7 +28,7 @@ export interface Invitations
     Service<'invitations', 'invite' | 'withdraw' | 'renew' | 'revoke'> {
   /** Invites for a program. @returns the code */
   codeFor(by: string, wanted: Wanted): Promise<string>
-  /** Follows the keeper, once the computer has one. */
+  /** Follows the node agent, once the computer has one. */
   readonly following: BackgroundJob
   close(): Promise<void>
 }
@@ -53,8 +53,8 @@ interface InvitationsOptions
 }
 
 /**
- * Lets tills on other computers use this computer's nodes. Listens only where a till was invited. Where the house's computers
- * are the cluster, the keeper invites, and only tills of release 0.10.0 stay here.
+ * Lets tills on other computers use this computer's nodes. Listens only where a till was invited. Where the venue's
+ * computers are the cluster, the node agent invites, and only tills of release 0.10.0 stay here.
  */
 export function createInvitations(options: InvitationsOptions): Invitations {
   const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options
@@ -174,7 +174,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
       return code
     })
 
-  /** A till that has become one of the house's computers must not get in with its old certificate. */
+  /** A till that has become one of the venue's computers must not get in with its old certificate. */
   async function forgetMoved(): Promise<void> {
     const moved = home.nodeAgent?.state().house.computers.map(({ till }) => till) ?? []
     for (const till of told.state().tills) {

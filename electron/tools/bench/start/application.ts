@@ -52,7 +52,7 @@ async function end(child: ChildProcess): Promise<void> {
 
 /**
  * Starts the application of `dataDir`, opens the page in a new browser, signs in, and opens the event that is first in
- * the list, until its house is shown.
+ * the list, until its venue is shown.
  */
 export async function startToCounter(dataDir: string, ...flags: string[]): Promise<Start> {
   const startedAt = performance.now()

@@ -27,7 +27,7 @@ export async function benchStart({ flags, values, io }: Invocation): Promise<num
 
 const totalMs = ({ serverMs, pageMs }: Start) => Math.round(serverMs + pageMs)
 
-/** An unmeasured first start builds the application and fills the folder with the demonstration house. */
+/** An unmeasured first start builds the application and fills the folder with the demo venue. */
 export async function measureStart(options: {
   pairs: number
   onPair?(pair: Pair<Start>, index: number): void

@@ -120,7 +120,10 @@ export function measureBeside(
   })
 }
 
-/** `cli bench beside`: a sale while long work runs in a house with a past, beside a sale just before and after. It needs Linux. */
+/**
+ * `cli bench beside`: a sale while long work runs in a venue with a past, beside a sale just before and after. It needs
+ * Linux.
+ */
 export async function benchBeside({ flags, values, io }: Invocation): Promise<number> {
   const orders = countOf(values, 'sold', 142_000)
   const folder = await mkdtemp(join(tmpdir(), 'box-office-beside-'))

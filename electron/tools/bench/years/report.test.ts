@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { yearsInWords, yearsResult } from './report'
 
-it('compares each start with that of the new house in the same round', () => {
+it('compares each start with that of the new venue in the same round', () => {
   const start = (ms: number, tillMb: number) => ({ etcdMs: ms, tillMs: ms / 2, tillMb, nodeMb: 2 * tillMb })
   const old = [2_000, 8_000, 9_000].map(ms => ({
     ...start(ms, 130),

@@ -1,6 +1,6 @@
 import type { Start } from './start'
 
-/** The starts of one house, one for each round. */
+/** The starts of one venue, one for each round. */
 export interface Measured {
   orders: number
   starts: Start[]
@@ -12,7 +12,7 @@ function median(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2
 }
 
-/** The medians of each house. A ratio is to the start of the first house in the same round. */
+/** The medians of each venue. A ratio is to the start of the first venue in the same round. */
 export function yearsResult(all: readonly Measured[]) {
   return all.map(({ orders, starts }) => {
     const usual = (figure: (start: Start) => number | undefined) =>

@@ -11,7 +11,7 @@ import { openWindow } from '../../testing/window'
 import { pidsWith } from '../process-costs'
 import type { AgedVenue } from './venues'
 
-/** Starts the built till of a house with its three nodes, runs `work` as its admin, and ends them all. */
+/** Starts the built till of a venue with its three nodes, runs `work` as its admin, and ends them all. */
 export async function withTill<T>(
   { dataDir, admin }: AgedVenue,
   work: (terminal: TerminalClient, pid: number | undefined) => Promise<T>,

@@ -11,7 +11,7 @@ import { ownBytes, pidsWith } from '../process-costs'
 import { openCounter, withTill } from './running-till'
 import { type AgedVenue, pastSeed } from './venues'
 
-/** One start of a house. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
+/** One start of a venue. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
 export interface Start {
   /** From the start of the process until a quorum answers. */
   etcdMs: number
@@ -20,7 +20,7 @@ export interface Start {
   /** That of the largest node. */
   nodeMb: number
   tillMb: number
-  /** Finding and reading the first order of the past, which a new house lacks. */
+  /** Finding and reading the first order of the past, which a new venue lacks. */
   byNumberMs?: number
   byNameMs?: number
   byScanMs?: number
@@ -53,7 +53,7 @@ function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): strin
 }
 
 /**
- * Starts the built till of a house with its three nodes, sells a ticket, and ends it.
+ * Starts the built till of a venue with its three nodes, sells a ticket, and ends it.
  * @param waitsForReports it ends only once the reports' copy is made, so that later starts need not make it
  */
 export async function startAndSell(venue: AgedVenue, waitsForReports = false): Promise<Start> {

@@ -12,7 +12,7 @@ export interface AgedVenue {
 /** The seed of the past. Its tills are named after it. */
 export const pastSeed = 5
 
-/** A house of five years has these. Others have as many events and customers for each order. */
+/** A venue of five years has these. Others have as many events and customers for each order. */
 const fiveYears = { purchases: 142_000, events: 1_500, users: 10_000 }
 
 const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)

@@ -117,7 +117,7 @@ export class Cash {
     const first = this.#closed.get(shift.number) ?? hash
     this.#closed.set(shift.number, hash)
     if (first !== hash) return [{ ...violation('closed-twice', key), counts: 'duplicated' }]
-    // A campaign's house has one currency.
+    // A campaign's venue has one currency.
     const heldMinor = (shift.float.EUR ?? 0) + (this.#inTray.get(shift.number) ?? 0)
     const expectedMinor = report.sections[0]?.expectedMinor
     return expectedMinor === heldMinor

@@ -14,7 +14,7 @@ interface Options {
   seed: number
   /** Every fault strikes once in a round. Rounds go on until this many orders are made. */
   orders: number
-  /** The orders that the house has before. */
+  /** The orders that the venue has before. */
   purchases: number
   signal?: AbortSignal
   onProgress(sentence: string): void
@@ -22,7 +22,7 @@ interface Options {
 
 const betweenSalesMs = 100
 
-/** Builds a house of three computers while it sells, and then lets whole computers and their cables fail. */
+/** Builds a venue of three computers while it sells, and then lets whole computers and their cables fail. */
 export async function runOnComputers({ seed, orders, purchases, signal, onProgress }: Options) {
   await ensureBuilt()
   using site = new Site()
@@ -110,7 +110,7 @@ function calmStage(all: Computer[], random: Random): Promise<Stage> {
   })
 }
 
-/** The median time of a sale at the leader's own node, and at the same node through two keepers. */
+/** The median time of a sale at the leader's own node, and at the same node through two node agents. */
 async function salesInTurns({ leader, follower }: Stage) {
   const pairs: number[][] = []
   const timed = async (one: Computer, at = performance.now()) => one.sell().then(() => performance.now() - at)

@@ -18,7 +18,7 @@ export interface Call {
   orderIds: Set<string>
 }
 
-/** An e-mail that arrived. Its key names the reader and the cause, so a restore does not change it. */
+/** An email that arrived. Its key names the reader and the cause, so a restore does not change it. */
 export interface Mail {
   key: string
   at: number

@@ -5,7 +5,7 @@ import { keyIn } from '../../../services/mail'
 import { sharedNow } from '../../bench/clock'
 import type { Mail } from './history'
 
-/** Takes every e-mail on the loopback, and notes which message it is. The tests' Exim would have to be installed. */
+/** Takes every email on the loopback, and notes which message it is. The tests' Exim would have to be installed. */
 export async function startMailSink() {
   const mails: Mail[] = []
   const server = createServer(socket => {

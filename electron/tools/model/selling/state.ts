@@ -5,7 +5,7 @@
 export const terminalNames = ['A', 'B'] as const
 export type TerminalName = (typeof terminalNames)[number]
 
-/** Who has a slot: a basket's or an order's key, the house, or the house until a time. */
+/** Who has a slot: a basket's or an order's key, the venue, or the venue until a time. */
 export interface Claim {
   is: 'claim'
   owner: string

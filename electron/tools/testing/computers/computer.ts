@@ -106,7 +106,7 @@ export class Computer {
     })
   }
 
-  /** What its screens are told about the house. */
+  /** What its screens are told about the venue. */
   async topology(): Promise<Topology> {
     for await (const topology of await (await this.page()).standstill.topology()) return topology
     throw new Error('The feed has ended.')

@@ -1,4 +1,4 @@
-/** Run in a computer's network namespace: has its keeper restart the node of the computer with this id. */
+/** Run in a computer's network namespace: has its node agent restart the node of the computer with this id. */
 import { readAccess } from '../../../cluster/data-folder'
 import { followNodeAgent } from '../../../cluster/node-agent'
 import { quietLog } from '../log'

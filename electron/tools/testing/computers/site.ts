@@ -37,7 +37,7 @@ export class Site implements Disposable {
   }
 }
 
-/** Starts a house's first computer, with an admin and the small house on sale. */
+/** Starts a venue's first computer, with an admin and the small venue on sale. */
 export async function openVenueAt(first: Computer, nodes: 1 | 3 = 1): Promise<Computer> {
   await first.switchOn('--nodes', String(nodes))
   const setUp = { ...admin, name: 'Ines', operationId: newId() }
@@ -65,7 +65,7 @@ export async function keysAt<Value>(computer: Computer, prefix: string): Promise
   }
 }
 
-/** The orders that these computers have confirmed, and that the first one's house lacks. */
+/** The orders that these computers have confirmed, and that the first one's venue lacks. */
 export async function lackedAt(...computers: [Computer, ...Computer[]]): Promise<string[]> {
   const sold = computers.flatMap(({ sold }) => sold)
   const stored = new Set(

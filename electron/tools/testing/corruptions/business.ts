@@ -11,12 +11,12 @@ import { openSmallVenue, smallVenue } from '../venue'
 
 const { eventId, hall, floor } = smallVenue
 
-/** All keys of a house. */
+/** All keys of a venue. */
 export interface Stored {
   kvs: readonly KeyValue[]
 }
 
-/** A small house after some sales without postings, as release 0.8.0 wrote it. The string fields are etcd keys. */
+/** A small venue after some sales without postings, as release 0.8.0 wrote it. The string fields are etcd keys. */
 export interface Business extends Stored {
   /** Sold out of a basket: seats 0 and 1. */
   seated: string
@@ -33,7 +33,7 @@ export interface Business extends Stored {
   purchase: string
 }
 
-/** Sells in the small house, in every way that leaves a key. */
+/** Sells in the small venue, in every way that leaves a key. */
 export async function openBusiness(cluster: TestCluster): Promise<Business> {
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
@@ -69,7 +69,7 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   }
 }
 
-/** A sale of the past to a customer, as the demonstration and `populate` write theirs. */
+/** A sale of the past to a customer, as the demo and `populate` write theirs. */
 function boughtBefore() {
   const books = openBooks('F01')
   const at = '2026-10-01T10:00:00.000Z'

@@ -2,7 +2,7 @@ import { put, remove } from '../../../cluster/etcd/txn'
 import { edited, storedAt } from './business'
 import { floorKey, type NamedCorruption, orderIdOf, seatKey } from './corruption'
 
-/** Places with no owner or two owners, and places that the house does not have. */
+/** Places with no owner or two owners, and places that the venue does not have. */
 export const corruptPlaces: NamedCorruption[] = [
   [
     'a claim whose owner is not there',

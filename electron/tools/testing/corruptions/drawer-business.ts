@@ -12,9 +12,9 @@ import { everything, type Stored } from './business'
 const { adultMinor } = smallVenue.hall
 
 /**
- * A small house with two closed shifts and an open one. The till's audit records are: 1 opens shift 1, 2 sells, 3 drops
- * cash, 4 counts, 5 closes; 6 switches the signing device on; 7 to 9 open, count and close shift 3; 10 opens shift 4,
- * 11 sells, which is not signed yet. Shift 2 is the safe's.
+ * A small venue with two closed shifts and an open one. The till's audit records are: 1 opens shift 1, 2 sells, 3 drops
+ * cash, 4 counts, 5 closes; 6 switches the signing device on; 7 to 9 open, count and close shift 3; 10 opens shift 4, 11
+ * sells, which is not signed yet. Shift 2 is the safe's.
  */
 export interface DrawerBusiness extends Stored {
   /** The keys of the two Z reports, of the drop, of the last order, and of the second Z report's signature. */

@@ -23,7 +23,7 @@ export const needsMailServers = '(only as root, with Debian’s Exim and Dovecot
 
 export interface TestMailServer extends AsyncDisposable {
   ports: Places['ports']
-  /** What a house saves to send through it, with STARTTLS. */
+  /** What a venue saves to send through it, with STARTTLS. */
   settings: MailServer
   /** The messages that were delivered to this address. */
   received(address: string): Promise<Email[]>

@@ -63,7 +63,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
     return {
       stop,
       said: () => said,
-      /** Creates the admin and the small house through the browser host. */
+      /** Creates the admin and the small venue through the browser host. */
       async setUp(): Promise<{ address: string; terminal: TerminalClient }> {
         const { address, endpoints } = await vi.waitFor(async () => {
           const record = await running()

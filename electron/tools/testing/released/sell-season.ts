@@ -24,7 +24,7 @@ async function importLists(app: App, lists: readonly (readonly string[])[]): Pro
   await rm(folder, { recursive: true })
 }
 
-/** @param page an admin's, at a till that can take cash, in a house with the performance `Reading` */
+/** @param page an admin's, at a till that can take cash, in a venue with the performance `Reading` */
 export async function sellSeason(app: App, page: TerminalClient, keys: Connection) {
   const [packageId, eventIds, username] = ['winter', datesOf('winter', 2), newId()]
   const [eventId = ''] = eventIds

@@ -1,4 +1,4 @@
-/** What a released folder has from 0.10.0 on: people, guests, programs, organisers, mail and imported data. */
+/** What a released folder has from 0.10.0 on: people, guests, programs, promoters, mail and imported data. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -28,7 +28,7 @@ const address = {
   country: 'PT',
 }
 
-/** A page of the audience in the house's network. */
+/** A page of the audience in the venue's network. */
 export const guestOf = ({ router }: App): TerminalClient['audience'] =>
   createRouterClient(router, { context: openPage(() => {}, { at: 'network', address: '192.0.2.7' }) })
     .audience
@@ -51,7 +51,7 @@ async function sellTo(page: TerminalClient, buyer: string): Promise<string> {
   return sale.orderId
 }
 
-/** A customer with a consent, a household, a double that has bought, and an e-mail that waits for a server. */
+/** A customer with a consent, a household, a double that has bought, and an email that waits for a server. */
 async function lookAfterCustomer(page: TerminalClient) {
   const { username } = await newCustomer(page, 'Ada')
   const [partner, double] = [await newCustomer(page, 'Ben'), await newCustomer(page, 'Adah')]
@@ -114,7 +114,7 @@ async function sellAsProgram(page: TerminalClient) {
   return { secret, callId, order, number: String(body.number) }
 }
 
-/** An organiser sells one of the two places of their quota. */
+/** A promoter sells one of the two places of their quota. */
 async function sellAsPromoter(app: App, page: TerminalClient) {
   const [presenter, offer] = ['Northlight', { eventId: 'guest', ticketType: 'front' }]
   const areas = [{ kind: 'general-admission' as const, areaId: 'floor', name: 'Floor', capacity: 10 }]
@@ -158,7 +158,7 @@ async function importShop(app: App) {
   return { email: 'fan1@example.org', password: 'secret-1' }
 }
 
-/** @param page an admin's, at a till of the small house that can take cash */
+/** @param page an admin's, at a till of the small venue that can take cash */
 export const serveAudience = async (app: App, page: TerminalClient) => ({
   customer: await lookAfterCustomer(page),
   erased: await eraseCustomer(page),

@@ -16,7 +16,7 @@ function firstRow({ plan, board, lines }: Sale): number {
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
 }
 
-/** The seats without a picture: a part of the house, a row, and its free seats from left to right. */
+/** The seats without a picture: a part of the venue, a row, and its free seats from left to right. */
 export function SeatList({ sale, onSeat }: SeatsProps) {
   const { plan, board } = sale
   const [chosen, setChosen] = useState(() => firstRow(sale))

@@ -12,7 +12,7 @@ import { withInventoryChange } from '../../../stores/inventory-change'
 import { useNow } from '../../../ui/use-now'
 import { boxOffice, useVisit, useWelcome } from '../state/visit'
 
-/** One event's house, live; `gone` if the event is not published. */
+/** One event's venue, live; `gone` if the event is not published. */
 export function useInventory(eventId: string): PlannedInventory | 'gone' | undefined {
   const [inventory, setInventory] = useState<PlannedInventory | 'gone'>()
   useEffect(
@@ -37,7 +37,7 @@ export interface Stock extends Offer {
 
 export type Sale = ReturnType<typeof useSale>
 
-/** What a house has on sale now, and how each seat looks to this guest. */
+/** What a venue has on sale now, and how each seat looks to this guest. */
 export function useSale(inventory: PlannedInventory) {
   const { event, ticketTypes, areas, plan } = inventory
   const { timeZone } = useWelcome()

@@ -4,7 +4,7 @@ import { classes } from '../../../ui/classes'
 import { go, leave, showIn, tellFailure, useVisit, useWelcome, useWindow } from '../state/visit'
 import { text } from '../words'
 
-/** The house's name, the window's three parts, and the other language. While a guest is served, only the language. */
+/** The venue's name, the window's three parts, and the other language. While a guest is served, only the language. */
 export function Marquee() {
   const { venueName, prints, at } = useWelcome()
   const language = useWindow(state => state.language)

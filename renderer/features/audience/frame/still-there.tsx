@@ -11,7 +11,7 @@ import { type Ending, nextEnding } from './patience'
 export function StillThere() {
   const { at: place, rules } = useWelcome()
   const { touchedAt, deadlineAt, basket, customer, view, service } = useVisit()
-  /** The basket whose time has been extended as often as the house allows. */
+  /** The basket whose time has been extended as often as the venue allows. */
   const [exhausted, setExhausted] = useState<string>()
   const ending = nextEnding({
     isShared: place === 'foyer',

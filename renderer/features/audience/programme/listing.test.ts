@@ -22,7 +22,7 @@ const at = (now: string) => listedAt(events, Date.parse(now), 'Europe/Berlin')
 const days = (now: string) =>
   byDay(at(now)).map(({ day, events }) => `${day} ${events.map(({ name }) => name)}`)
 
-it('moves on while the page stays open, by the days of the house', () => {
+it('moves on while the page stays open, by the days of the venue', () => {
   expect(days('2026-11-20T18:59:00Z')).toEqual(['2026-11-20 fair,play', '2026-11-21 late'])
   expect(days('2026-11-20T19:00:00Z')).toEqual(['2026-11-20 fair', '2026-11-21 late'])
   expect(days('2026-11-21T19:00:00Z')).toEqual(['2026-11-21 fair'])

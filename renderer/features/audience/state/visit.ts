@@ -50,7 +50,7 @@ export const useWindow = create<{ welcome?: AudienceWelcome; language: Language;
   guests: 0,
 }))
 
-/** The house's welcome, as a hook for screens: none is drawn before it has come. */
+/** The venue's welcome, as a hook for screens: none is drawn before it has come. */
 export function useWelcome(): AudienceWelcome {
   const welcome = useWindow(state => state.welcome)
   if (!welcome) throw new Error('A screen was drawn before the welcome')
@@ -83,7 +83,7 @@ export async function showIn(language: Language, welcome = useWindow.getState().
   useWindow.setState({ language, ...(welcome && { welcome }) })
 }
 
-/** Takes in the house's name, rules and devices. Until a guest has touched the page, it speaks the usual language. */
+/** Takes in the venue's name, rules and devices. Until a guest has touched the page, it speaks the usual language. */
 export function takeWelcome(welcome: AudienceWelcome): Promise<void> {
   // The till has been updated.
   if (welcome.version !== (useWindow.getState().welcome ?? welcome).version) location.reload()

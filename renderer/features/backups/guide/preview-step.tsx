@@ -68,7 +68,7 @@ export function PreviewStep(chosen: Chosen) {
   )
 }
 
-/** Without the running house, nothing promises that a journal has what a newer backup has. */
+/** Without the running venue, nothing promises that a journal has what a newer backup has. */
 function NewerBackups({ folder, name }: Chosen) {
   const { answer } = useRead(() => terminal.rescue.backups({ folder }))
   const when = useWhen()

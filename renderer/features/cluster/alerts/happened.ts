@@ -5,7 +5,7 @@ import { appText } from '../../../ui/text'
 import { holdersOf } from '../../computers/holders'
 import { warningsOf } from './warnings'
 
-/** A message for the person who looks after the house, shown on any screen. */
+/** A message for the person who looks after the venue, shown on any screen. */
 export interface Alert {
   /** A later alert with the same `about` replaces this one. */
   about: string

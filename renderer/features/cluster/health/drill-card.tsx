@@ -54,7 +54,7 @@ export function DrillCard({ health }: { health: ClusterHealth }) {
   )
 }
 
-/** In a real house customers may be waiting, so it takes a second press. */
+/** In a real venue customers may be waiting, so it takes a second press. */
 function StopButton({ isFree, onStop }: { isFree: boolean; onStop(): void }) {
   const isDemo = useTerminal(state => Boolean(state.welcome?.demoUsers.length))
   const [isAsked, setIsAsked] = useState(false)

@@ -18,7 +18,7 @@ import { NodeCard } from './node-card'
 import { RoomMade } from './room-made'
 import { ToDoCard } from './to-do-card'
 
-/** Shows whether the house can sell tonight, and the state of its nodes. */
+/** Shows whether the venue can sell tonight, and the state of its nodes. */
 export function HealthPage() {
   const health = useCluster(state => state.health)
   useEffect(followCluster, [])

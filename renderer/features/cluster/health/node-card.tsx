@@ -40,7 +40,7 @@ export function NodeCard({ node, points, isAdvanced, isPausing = false }: NodeCa
   const { tone, state } = stateOf(node, isPausing)
   const host = endpoint === undefined ? computer : new URL(endpoint).hostname
   const isHere = host === '127.0.0.1' || host === 'localhost'
-  // Such a house reaches every node at a local port, so neither the address nor its errors tell anything.
+  // Such a venue reaches every node at a local port, so neither the address nor its errors tell anything.
   const isShared = useComputers(({ topology }) => topology?.isShared)
   const details = [isShared ? undefined : isHere ? text.thisComputer : host, version && `etcd ${version}`]
   return (

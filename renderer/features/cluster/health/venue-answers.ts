@@ -7,7 +7,7 @@ import type { Answer } from './answers'
 
 type Answers = Record<'sells' | 'mayFail' | 'backup', Answer>
 
-/** The answers of the nodes, corrected by what is known about the house's computers. */
+/** The answers of the nodes, corrected by what is known about the venue's computers. */
 export function inComputers(answers: Answers, topology: Topology | undefined, timeZone: string): Answers {
   if (!topology || topology.way === 'others') return answers
   const { sells, mayFail, backup } = answers

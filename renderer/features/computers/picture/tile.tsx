@@ -18,7 +18,7 @@ const looks: Record<Tone, { box: string; disc: string; ink: string }> = {
   neutral: { box: 'border-line-strong border-dashed', disc: 'bg-hover text-ink-soft', ink: 'text-ink-soft' },
 }
 
-/** While the house sells, a healthy node is often a few changes behind. */
+/** While the venue sells, a healthy node is often a few changes behind. */
 const farBehind = 100
 
 function stateOf({ isOn, role, node, behind = 0 }: VenueComputer): { tone: Tone; says: string } {

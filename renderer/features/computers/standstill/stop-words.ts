@@ -38,7 +38,7 @@ export function stopWords(
   }
 }
 
-/** This computer no longer belongs to the house, so anybody may give it a code. */
+/** This computer no longer belongs to the venue, so anybody may give it a code. */
 export const needsCode = ({ is }: Stop): boolean => is === 'shut-out' || is === 'clone'
 
 /** The stop ends without anybody's help. */

@@ -10,7 +10,7 @@ export interface Standstill {
   stop: Stop
 }
 
-/** Why the house's computers cannot sell, once that is worth telling. */
+/** Why the venue's computers cannot sell, once that is worth telling. */
 export function useStandstill(): Standstill | undefined {
   const topology = useComputers(({ topology }) => (topology?.stop ? topology : undefined))
   const isStarting = topology?.stop?.is === 'starting'

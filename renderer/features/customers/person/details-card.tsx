@@ -36,10 +36,10 @@ function draftOf(person: Profile): Draft {
   }
 }
 
-/** What the house knows of a customer. Only the fields that were typed in are sent, and they survive a refusal. */
+/** What the venue knows of a customer. Only the fields that were typed in are sent, and they survive a refusal. */
 export function DetailsCard(props: {
   person: Profile
-  /** The e-mail address of a double, which is used while the customer has none. */
+  /** The email address of a double, which is used while the customer has none. */
   otherEmail: string | undefined
   reload(): Promise<void>
   onEdited(isEdited: boolean): void

@@ -55,7 +55,7 @@ export function traysToPutIn(venue: DrawerContext, username: string | undefined)
   return [...new Set(trays)] as [Drawer, ...Drawer[]]
 }
 
-/** A tray's rest. One that was never used gets as much as the house's latest shift did. */
+/** A tray's rest. One that was never used gets as much as the venue's latest shift did. */
 export function usualFloatMinor(venue: DrawerContext, { rest }: Drawer): number | undefined {
   const shifts = venue.drawers.flatMap(({ number, shift }) => (number !== safe && shift ? [shift] : []))
   const latest = shifts.sort((one, other) => one.number - other.number).at(-1)

@@ -20,7 +20,7 @@ interface ListCardProps {
   reload(): Promise<void>
 }
 
-/** One list of the house. Each change is saved at once. */
+/** One list of the venue. Each change is saved at once. */
 export function ListCard({ list, entries, reload }: ListCardProps) {
   /** The entry that is being changed, as it was when that began. */
   const [seen, setSeen] = useState<UsedEntry>()

@@ -16,7 +16,7 @@ export const PricesPage = () => (
 )
 export const ListsPage = () => <Lists title={manageText.pages.lists} names={['locations', 'eventTypes']} />
 
-/** Some of the house's lists, one at a time. It follows what other managers change. */
+/** Some of the venue's lists, one at a time. It follows what other managers change. */
 function Lists({ title, names }: { title: string; names: [ListName, ...ListName[]] }) {
   const [list, setList] = useState(names[0])
   const settingsAt = useTerminal(state => state.status?.welcomeRevision)

@@ -12,7 +12,7 @@ interface WhereProps {
   onWhere(where: ListEntry['where']): void
 }
 
-/** Whether a location is in the house, or has an address of its own. */
+/** Whether a location is in the venue, or has an address of its own. */
 export function WhereSelect({ where, onWhere }: WhereProps) {
   const blank = { unsaid: undefined, house: 'house', away: { street: '', postalCode: '', city: '' } } as const
   return (
@@ -25,7 +25,7 @@ export function WhereSelect({ where, onWhere }: WhereProps) {
   )
 }
 
-/** The address of a location away from the house; nothing for any other. */
+/** The address of a location away from the venue; nothing for any other. */
 export function AddressFields({ where, problems, onWhere }: WhereProps & { problems: Problems }) {
   if (typeof where !== 'object') return null
   const field = (name: keyof PostalAddress) => ({

@@ -9,7 +9,7 @@ const text = productionText.charges
 interface ChargesChangeProps {
   /** The productions whose dates move, or are copied. */
   from: readonly string[]
-  /** Undefined for a new production, which follows the house. */
+  /** Undefined for a new production, which follows the venue. */
   to: string | undefined
   currency: string
 }

@@ -9,7 +9,7 @@ import { catalogueOf } from '../../../ui/text/language'
 export const savePlanFile = (name: string, ending: 'csv' | 'json', content: string): void =>
   saveFile(content, `${['plan', ...namePartOf(name)].join('-')}.${ending}`)
 
-/** Returns a function that loads the words of the house's books, which decide how a CSV writes its numbers. */
+/** Returns a function that loads the words of the venue's books, which decide how a CSV writes its numbers. */
 export function useBooksWords(): () => Promise<Catalogue> {
   const language = useTerminal(state => languageFor('books', state.welcome?.languages))
   return () => catalogueOf(language)

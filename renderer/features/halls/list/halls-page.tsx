@@ -16,7 +16,7 @@ import { layoutPath } from '../paths'
 import { HallCard } from './hall-card'
 import { HallForm } from './hall-form'
 
-/** The house's halls with their layouts and versions, live, and the form for a new hall. */
+/** The venue's halls with their layouts and versions, live, and the form for a new hall. */
 export function HallsPage() {
   const list = useHalls()
   const choices = useRead(() => terminal.events.choices()).answer

@@ -120,7 +120,7 @@ function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing
   return [added, setAdded] as const
 }
 
-/** The house's articles. The key adds the only one, or leads to their buttons. */
+/** The venue's articles. The key adds the only one, or leads to their buttons. */
 function Articles(props: { currency: string; added: readonly Article[]; onAdded(added: Article[]): void }) {
   const { currency, added, onAdded } = props
   const onSale = useTerminal(state => state.welcome?.goods)

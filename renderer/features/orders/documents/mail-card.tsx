@@ -29,7 +29,7 @@ const doublePressMs = 3_000
 /** The order's own documents have no name here. */
 const kindNames: Partial<Record<string, string>> = text.outbox.kinds
 
-/** Says at the top of an order that its last e-mail has not arrived, or may not have. */
+/** Says at the top of an order that its last email has not arrived, or may not have. */
 export function MailCallout({ mail }: { mail: MailList | undefined }) {
   const [last] = mail?.messages ?? []
   if (!last || last.isSettled || (last.state !== 'bounced' && last.state !== 'uncertain')) return null
@@ -40,7 +40,7 @@ export function MailCallout({ mail }: { mail: MailList | undefined }) {
   )
 }
 
-/** An order's e-mails, and the key that sends its documents. */
+/** An order's emails, and the key that sends its documents. */
 export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
   const { orderId } = order
   const { messages, hasServer } = mail

@@ -30,7 +30,7 @@ it('keeps in the history what a later file has cancelled', () => {
   ])
 })
 
-it('marks a ticket of a party that has not come in, but none that the house has printed', () => {
+it('marks a ticket of a party that has not come in, but none that the venue has printed', () => {
   const [, second = line] = sold.lines
   const first = { ...place, code: '73', isCodeShared: true }
   const party = { ...sold, elsewhere: { tickets: [first, { ...place, slot: second.slot, partyCode: '73' }] } }

@@ -4,7 +4,10 @@ import { flowsOf } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { seasonTicketOf } from '#shared/seasons/card'
 
-/** What these dates of season tickets cost less than single tickets, vouchers apart. What the house kept of earlier refunds has paid for some of that. */
+/**
+ * What these dates of season tickets cost less than single tickets, vouchers apart. What the venue kept of earlier
+ * refunds has paid for some of that.
+ */
 export function savedOn(order: Order, staying: readonly TicketLine[]): number {
   const paid = paidPricesMinor(order)
   const paidFor = (line: TicketLine) => paid[order.lines.indexOf(line)] ?? 0

@@ -13,7 +13,7 @@ import { QuotaCard } from './quota-card'
 import { PaceCard, SalesCard } from './sales-cards'
 import { OrdersCard, StatementCard } from './statement-cards'
 
-/** One of an organiser's events: sales, pace, statement and quota. */
+/** One of a promoter's events: sales, pace, statement and quota. */
 export function EventPage({ eventId }: { eventId: string }) {
   const reading = useRead(() => terminal.ownEvents.read({ eventId }))
   const { answer: detail } = reading

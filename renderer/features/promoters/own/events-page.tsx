@@ -29,7 +29,7 @@ function comingFirst(events: readonly OwnEvent[]): OwnEvent[] {
   return [...events.filter(event => !isOver(event)), ...events.filter(isOver).reverse()]
 }
 
-/** An organiser's events with their sales. */
+/** A promoter's events with their sales. */
 export function EventsPage() {
   const reading = useRead(() => terminal.ownEvents.list())
   const timeZone = useTimeZone()

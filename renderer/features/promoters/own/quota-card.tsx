@@ -40,7 +40,7 @@ const offersOf = ({ quota, event }: EventInDetail) =>
 const placeCountOf = ({ quota }: EventInDetail) =>
   new Set(quota.flatMap(({ areaId, places }) => places.map(({ slot }) => `${areaId} ${slot}`))).size
 
-/** Sells places of the quota on an invoice to the organiser. */
+/** Sells places of the quota on an invoice to the promoter. */
 export function QuotaCard({ onChanged, ...detail }: EventInDetail & { onChanged(): Promise<void> }) {
   const { eventId, currency } = detail.event
   const timeZone = useTimeZone()

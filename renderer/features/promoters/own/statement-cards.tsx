@@ -14,7 +14,7 @@ import { placesText } from './parts'
 const { headings, reports } = booksText
 type Row = EventInDetail['prices'][number]
 
-/** What an event has earned at each price, and what the house has settled. */
+/** What an event has earned at each price, and what the venue has settled. */
 export function StatementCard({ event: { eventId, currency }, prices, settlements }: EventInDetail) {
   const timeZone = useTimeZone()
   const money = (minor: number) => formatMoney(minor, currency)
@@ -62,7 +62,7 @@ export function StatementCard({ event: { eventId, currency }, prices, settlement
   )
 }
 
-/** The organiser's own invoices for an event. */
+/** The promoter's own invoices for an event. */
 export function OrdersCard({ event: { currency }, orders }: EventInDetail) {
   const timeZone = useTimeZone()
   if (orders.length === 0) return null

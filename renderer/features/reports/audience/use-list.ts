@@ -9,7 +9,7 @@ import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { conditionsIn, listAddress } from './list-address'
 
-/** A large house has tens of thousands of customers, which would make each change of the filter slow. */
+/** A large venue has tens of thousands of customers, which would make each change of the filter slow. */
 const shownAtFirst = 1_000
 
 export const customerOf = ([username]: ReportRow) => personPath(String(username))

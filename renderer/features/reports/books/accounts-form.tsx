@@ -25,7 +25,7 @@ const useUnsaved = unsavedDrafts<{ seen: ChartOfAccounts; wanted: ChartOfAccount
 /** What was typed into the form and not saved. It waits while another page is open. */
 export const useUnsavedAccounts = () => useUnsaved('house')
 
-/** The house names its accounts here, once. */
+/** The venue names its accounts here, once. */
 export function AccountsForm({ chart, currency, onSaved }: Props) {
   const [state, setState] = useState<'closed' | 'open' | 'saved'>('closed')
   const [unsaved, keep] = useUnsavedAccounts()

@@ -19,7 +19,7 @@ import { TotalsCard } from './totals-card'
 /** The page lists this many lines; the file has all. */
 const mostShown = 150
 
-/** A period's totals and booking lines, what was owed at its end, the closed months, and the house's accounts. */
+/** A period's totals and booking lines, what was owed at its end, the closed months, and the venue's accounts. */
 export function BookingsPage() {
   const books = useBooks(['journal', 'owed', 'closed-months'])
   const { answer: chart, ...reading } = useRead(() => terminal.reports.accounts({}))

@@ -78,7 +78,7 @@ function uncounted(page: Page, { movements }: OpenDays) {
   return { links, sum: moneyText(sumOf(links, 'minor'), currency) }
 }
 
-/** A date without a promoter is the house's own, and needs no settlement. */
+/** A date without a promoter is the venue's own, and needs no settlement. */
 function unsettled(page: Page, { days, venue, settlements, events }: OpenDays) {
   const { currency } = page
   const lines = rowsIn(page, 'statement-dates').map(lineOf)

@@ -5,7 +5,7 @@ import { accountsText, booksText } from '../../../ui/text/later'
 import { dayText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'
 
-/** What the house owed its customers at the end of a day. @param props.rows of the report `owed` */
+/** What the venue owed its customers at the end of a day. @param props.rows of the report `owed` */
 export function OwedCard(props: {
   rows: readonly (readonly ReportValue[])[]
   day: string

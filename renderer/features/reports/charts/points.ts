@@ -16,7 +16,7 @@ export interface ChartPoint {
   before?: number | null
   /** The total that the value is a part of. */
   whole?: number
-  /** What the house wants the value to be. */
+  /** What the venue wants the value to be. */
   target?: number
   /** A further line of the tooltip. */
   note?: string

@@ -139,7 +139,7 @@ function Named({ shift, closing, cashier }: Row & { cashier: string }) {
   )
 }
 
-/** What a supervisor looks for in a shift: counts that were done again, spot counts, voids, and openings without a sale. */
+/** What a supervisor looks for in a shift: counts that were done again, spot checks, voids, and openings without a sale. */
 function noticed({ shift: { counts, spotCounts = [], currency }, closing }: Row): string[] {
   const money = (minor = 0) => moneyText(minor, currency)
   const { voids } = (closing && sectionOf(closing, currency)) ?? {}

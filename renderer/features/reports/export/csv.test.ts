@@ -14,7 +14,7 @@ const told = {
 }
 const linesOf = (csv: string) => csv.replace('\uFEFF', '').trimEnd().split('\r\n')
 
-it('tells amounts as figures that can be added up, and times as the house’s clock shows them', () => {
+it('tells amounts as figures that can be added up, and times as the venue’s clock shows them', () => {
   const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
   expect(linesOf(csvOf('by-event', [row], told))).toEqual([
     'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Due back (EUR),Net sales (EUR),House sold',
@@ -59,7 +59,7 @@ it('names a file by question and days', () => {
   )
 })
 
-it('writes semicolons, decimal commas and German days for a German house', () => {
+it('writes semicolons, decimal commas and German days for a German venue', () => {
   const row = [
     'ferry',
     'Fähre; spät',

@@ -77,7 +77,7 @@ export function ExportMenu(props: ExportMenuProps) {
   const { sorted: rows } = useSorted(name, rowsOf(page, name), told)
   const venue = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
-  /** Tables are in the language of the house's books, whatever the screen shows. */
+  /** Tables are in the language of the venue's books, whatever the screen shows. */
   const report = async () => {
     const books = await catalogueOf(booksLanguage)
     const markOf = marksIn(name, choices)

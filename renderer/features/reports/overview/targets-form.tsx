@@ -23,7 +23,7 @@ interface TargetsProps {
   onChanged(): void
 }
 
-/** Opens the house's targets, month by month. */
+/** Opens the venue's targets, month by month. */
 export function TargetsButton(props: TargetsProps) {
   const [isOpen, setOpen] = useState(false)
   const close = () => {

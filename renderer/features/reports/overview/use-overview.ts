@@ -48,7 +48,7 @@ export function useOverview(asked: Asked) {
     async () => (await terminal.reports.targets({})).months,
     now?.revision,
   )
-  // Targets and payments belong to the house, and cannot be shared out among productions.
+  // Targets and payments belong to the venue, and cannot be shared out among productions.
   const isWholeVenue = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
   const running = useMemo(() => {
     if (!now) return undefined

@@ -60,7 +60,7 @@ describe('the days before', () => {
 describe('the business day', () => {
   const venue = { timeZone: 'Europe/Berlin', businessDayStartsAt: '04:00' }
 
-  it('goes on after midnight, and begins at four by the house’s clock', () => {
+  it('goes on after midnight, and begins at four by the venue’s clock', () => {
     const at = (instant: string) => venueMoment(Date.parse(instant), venue)
     expect(at('2026-11-21T02:59:00Z')).toEqual({ day: today, hour: 3 })
     expect(at('2026-11-21T03:00:00Z')).toEqual({ day: '2026-11-21', hour: 4 })

@@ -22,7 +22,7 @@ export const namedPeriods = [
 export type NamedPeriod = (typeof namedPeriods)[number]
 export type Period = NamedPeriod | Days
 
-/** The settings that define a house's business days. */
+/** The settings that define a venue's business days. */
 export interface VenueDays {
   /** IANA name */
   timeZone: string
@@ -30,7 +30,7 @@ export interface VenueDays {
   businessDayStartsAt: string
 }
 
-/** An instant by the clock of the house. */
+/** An instant by the clock of the venue. */
 export interface VenueMoment {
   /** The business day: what is sold at one in the morning belongs to the evening before. */
   day: string
@@ -39,7 +39,7 @@ export interface VenueMoment {
 }
 
 const dayMs = 86_400_000
-/** Before the first ticket that any house can have sold here. */
+/** Before the first ticket that any venue can have sold here. */
 export const firstDay = '2000-01-01'
 
 /** @param now epoch milliseconds */

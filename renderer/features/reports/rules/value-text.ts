@@ -49,9 +49,9 @@ export function wholeMoneyText(minor: number, currency: string): string {
   return withMinus(formatMoney(Math.round(minor / unit) * unit, currency, 'short'))
 }
 
-/** `56%`. Below 1% it has a decimal: a house of 5,000 that sold 12 is not empty. */
+/** `56%`. Below 1% it has a decimal: a venue of 5,000 that sold 12 is not empty. */
 export function shareText(share: number): string {
-  // A house with places left is never 100% sold.
+  // A venue with places left is never 100% sold.
   return withMinus(
     (Math.abs(share) < 0.01 ? smallShares : shares).format(share < 1 ? Math.min(share, 0.99) : share),
   )

@@ -2,7 +2,7 @@ import { isPlain, type SeatDrawing } from '../../../seat-map/scene'
 import { cross, dot, square } from '../../../seat-map/shapes'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
-/** Half of a seat's width, in pitches. Seats of a few pixels leave no gaps: a large house is one picture. */
+/** Half of a seat's width, in pitches. Seats of a few pixels leave no gaps: a large venue is one picture. */
 const half = { sold: 0.43, other: 0.37, farOut: 0.5 }
 
 /** Draws sold seats filled, by time of sale. Other seats are outlines, with a mark if reserved or blocked. */

@@ -7,7 +7,7 @@ export const unsold = saleRanges.length
 export const reserved = unsold + 1
 export const held = unsold + 2
 
-/** When and for how much the seats of a house were sold, by seat index, as the reporting copy says. */
+/** When and for how much the seats of a venue were sold, by seat index, as the reporting copy says. */
 export interface SeatSales {
   plan: Plan
   condition: Uint8Array

@@ -12,7 +12,7 @@ import { CloseForm } from './close-form'
 import { Sheet } from './sheet'
 import { readTerms, type TypedTerms } from './typed-terms'
 
-/** What the house has closed. */
+/** What the venue has closed. */
 export interface Closed {
   settlements: readonly Settlement[]
   last?: LastNumbers | undefined

@@ -18,7 +18,7 @@ import { useVenueMoment } from '../use-venue'
 import { ClosedList, ClosedSheet } from './closed'
 import { Settling } from './settling'
 
-/** What an organiser gets for a production or some of its dates, and the settlements that were closed. */
+/** What a promoter gets for a production or some of its dates, and the settlements that were closed. */
 export function StatementPage() {
   const [{ currency }] = useAsked()
   const { day: today } = useVenueMoment()

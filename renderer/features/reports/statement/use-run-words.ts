@@ -4,7 +4,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { useChoices } from '../filter/use-choices'
 import { runInWords } from './run-words'
 
-/** `runInWords` with the house's productions. */
+/** `runInWords` with the venue's productions. */
 export function useRunWords(): (lines: readonly Line[]) => string {
   const { productions } = useChoices()
   const timeZone = useTimeZone()

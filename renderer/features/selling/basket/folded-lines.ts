@@ -1,7 +1,7 @@
 import type { TicketLine } from '#shared/orders/order'
 import type { BillLine } from '../../../sale/rules/bill'
 
-/** One expandable line for many seats with the same kind of ticket in the same part of the house. */
+/** One expandable line for many seats with the same kind of ticket in the same part of the venue. */
 export interface FoldedLine {
   kind: 'folded'
   seats: readonly (BillLine & { kind: 'seat' })[]

@@ -8,7 +8,7 @@ import { useIsAnswerKey } from '../../../ui/confirm-prompt'
 import { languagesText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
 
-/** Gives this customer's tickets the next language. The next customer gets the house's again. */
+/** Gives this customer's tickets the next language. The next customer gets the venue's again. */
 export function nextTicketLanguage(): void {
   const usual = languageFor('tickets', useTerminal.getState().welcome?.languages)
   useTill.setState(({ language = usual }) => {

@@ -14,7 +14,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { followOverdue, useOverdue } from './overdue'
 
 /**
- * Keeps `board` up to date with the house, overlaid with the seats that this page holds, requests or awaits. Subscribes
+ * Keeps `board` up to date with the venue, overlaid with the seats that this page holds, requests or awaits. Subscribes
  * to the stores directly, so a change goes from the feed to the canvas without React.
  */
 export function useLiveBoard(board: Board, eventId: string, offers: readonly Offer[]): void {
@@ -50,7 +50,7 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
   }
 }
 
-/** What the board is to show now; undefined when another house is on the screen already. */
+/** What the board is to show now; undefined when another venue is on the screen already. */
 function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | undefined {
   const state = useInventory.getState()
   if (state.status !== 'shown' || state.eventId !== eventId) return undefined

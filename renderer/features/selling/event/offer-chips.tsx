@@ -40,7 +40,7 @@ export interface OfferChipsProps {
   seatOffers: readonly SeatOffer[]
 }
 
-/** A seated house's offers, each with its colour, price and seats left. The price keys sell the pressed one. */
+/** A seated venue's offers, each with its colour, price and seats left. The price keys sell the pressed one. */
 export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
   return (
     <fieldset
@@ -97,7 +97,7 @@ function SeatsChip(props: {
   )
 }
 
-/** The chip for an offer of unnumbered places in a seated house. */
+/** The chip for an offer of unnumbered places in a seated venue. */
 function PlacesChip({ choice, offer }: { choice: Choice<InventoryFacts>; offer: Offer }) {
   const places = usePlacesOf(offer.type)
   if (!places) return null
@@ -126,7 +126,7 @@ function OfferChip({
   const isPressed = chosen?.type.type === offer.type.type
   const isLow = status === 'low'
   const chip = useRef<HTMLButtonElement>(null)
-  // A house with many zones shows only a few rows of them.
+  // A venue with many zones shows only a few rows of them.
   useEffect(() => {
     if (isPressed) chip.current?.scrollIntoView({ block: 'nearest' })
   }, [isPressed])

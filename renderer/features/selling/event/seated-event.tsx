@@ -21,7 +21,7 @@ import { OfferChips } from './offer-chips'
 import { seatOffersOf } from './seat-offers'
 
 /**
- * A house with numbered seats: its zones, map and legend. This component does not read seat states, so a changed seat
+ * A venue with numbered seats: its zones, map and legend. This component does not read seat states, so a changed seat
  * redraws only itself and its counts.
  */
 export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
@@ -80,7 +80,7 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
   )
 }
 
-/** The shown house's plan, grid index and board. They stay the same objects until the next snapshot. */
+/** The shown venue's plan, grid index and board. They stay the same objects until the next snapshot. */
 function usePlan() {
   const plan = useSeatPlan()
   return useMemo(() => ({ plan, grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])

@@ -22,7 +22,7 @@ const dayHeight = 32
 const eventHeight = 48
 const minuteMs = 60_000
 
-/** The days and their events. Renders only the visible rows: a busy house has thousands. */
+/** The days and their events. Renders only the visible rows: a busy venue has thousands. */
 export function EventList({ id, rows, chosenId, cursor, onChoose }: EventListProps) {
   const scrollRef = useRef<HTMLDivElement>(null)
   const timeZone = useTimeZone()

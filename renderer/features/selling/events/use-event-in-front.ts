@@ -39,7 +39,7 @@ useExchange.subscribe((now, was) => {
   if (now.exchange && !was.exchange) beforeExchange ??= before()
 })
 
-/** Other screens show houses too, so the house on the screen may not be the counter's. */
+/** Other screens show venues too, so the venue on the screen may not be the counter's. */
 let shownLast: string | undefined
 const before = () => ifKnown(shownLast)
 

@@ -86,7 +86,7 @@ export function GiftSaleForm({ currency }: { currency: string }) {
 }
 
 /**
- * A pre-printed code as the house spells it. The sale checks it again.
+ * A pre-printed code as the venue spells it. The sale checks it again.
  * @throws Refusal `CODE_TAKEN` if it is in the basket already, or belongs to a card that is in use
  */
 async function freeCode(code: string): Promise<string> {

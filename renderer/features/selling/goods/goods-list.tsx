@@ -18,7 +18,7 @@ import { GiftSaleForm } from './gift-sale-form'
 const text = basketText.goods
 const digits = [...'123456789']
 
-/** What the house sells beside tickets. A digit adds an article, and the gift card's key begins a gift card. */
+/** What the venue sells beside tickets. A digit adds an article, and the gift card's key begins a gift card. */
 export function GoodsList() {
   const onSale = useTerminal(state => state.welcome?.goods)
   const [isGift, setGift] = useState(false)

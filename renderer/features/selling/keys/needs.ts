@@ -31,7 +31,7 @@ const needs = {
   noTraining: () => !trainingId,
 } satisfies Record<string, (now: Situation) => boolean>
 
-/** Without these, the line under the house or a banner says already why nothing is sold. */
+/** Without these, the line under the venue or a banner says already why nothing is sold. */
 const evident = {
   open: now => now.sale === 'open',
   selling: now => now.canSell && now.sale === 'open',

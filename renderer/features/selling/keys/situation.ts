@@ -32,7 +32,7 @@ export interface Situation {
   isExchanging: boolean
   /** A seat in the basket is chosen for a change of price type. */
   lineIsChosen: boolean
-  /** The house has more price types than there are function keys. */
+  /** The venue has more price types than there are function keys. */
   hasMorePrices: boolean
   /** The event on the screen has begun, and another one can be offered. */
   hasNext: boolean

@@ -18,7 +18,7 @@ import { useMailing } from './mailing'
 
 const onLeave = () => useMailing.setState({ isAsking: false })
 
-/** Asks for the address of a sale's e-mail, and then says what has become of it. */
+/** Asks for the address of a sale's email, and then says what has become of it. */
 export function MailLine({ orderId }: { orderId: string }) {
   const { isAsking } = useMailing()
   const mail = useOrderMail(orderId)

@@ -9,7 +9,7 @@ import { isCallFailure } from '../../../transport/failures'
 import { keysWaitForForm } from '../../../ui/use-form-action'
 import { lastPapers } from './documents'
 
-/** The order that this page has sent by e-mail, or whose address it is asking for. */
+/** The order that this page has sent by email, or whose address it is asking for. */
 export const useMailing = create<{ orderId?: string; isAsking?: boolean; isQueued?: boolean }>(() => ({}))
 
 // The next customer's first ticket closes the question.

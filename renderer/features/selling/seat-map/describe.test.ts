@@ -60,7 +60,7 @@ describe('describeSeat', () => {
     ])
   })
 
-  it('says why the house keeps a seat from sale, in its own words where it has some', () => {
+  it('says why the venue keeps a seat from sale, in its own words where it has some', () => {
     const whyOf = (reason: string) => describeSeat(facts({}, { 5: { kind: 'press', reason } }), 5).state
     expect(whyOf('Reviewers, first night')).toBe('Held for the press: Reviewers, first night')
     expect(whyOf('')).toBe('Held for the press')

@@ -11,7 +11,7 @@ const legend = { width: 136, height: 184 }
 const zoom = { width: 54, height: 126 }
 const stripHeight = { mouse: 36, touch: 52 }
 
-/** Fits the house into `size` and places the legend. Prefers the corners, which leave the seats larger. */
+/** Fits the venue into `size` and places the legend. Prefers the corners, which leave the seats larger. */
 export function layOutWithLegend(
   plan: Plan,
   grid: GridIndex,

@@ -3,8 +3,8 @@ import type { Plan } from '../../../seat-plan/plan'
 import { counterText, mapText, named } from '../../../ui/text'
 
 /**
- * Jumps to a row by section and name. Visible only with keyboard focus. Lists one section's rows at a time, since a
- * large house has thousands.
+ * Jumps to a row by section and name. Visible only with keyboard focus. Lists one section's rows at a time, since a large
+ * venue has thousands.
  */
 export const RowPicker = memo(function RowPicker({
   plan,

@@ -63,9 +63,9 @@ const canToggle = new Set<Look | undefined>([look.free, look.ours, look.overdue,
 const nothing: ReadonlySet<number> = new Set()
 
 /**
- * The house as a canvas, and as a list for keyboards and screen readers: the seats in the cursor's row are named
- * options. Arrow keys move across the whole house; Enter and Space take a seat. Shift takes all seats from the previous
- * one, or a rectangle.
+ * The venue as a canvas, and as a list for keyboards and screen readers: the seats in the cursor's row are named options.
+ * Arrow keys move across the whole venue; Enter and Space take a seat. Shift takes all seats from the previous one, or a
+ * rectangle.
  */
 export function SeatMap(props: SeatMapProps) {
   const { plan, grid, board, zoneColours, describe, onToggle, onTake, hasUnknown } = props

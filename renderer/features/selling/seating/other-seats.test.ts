@@ -4,7 +4,7 @@ import { planOfInventory } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
 import { nextSeats, type Party, seatsBefore } from './other-seats'
 
-/** A house of one section with the given slot `states`. */
+/** A venue of one section with the given slot `states`. */
 function inventoryOf(rows: number[], states: string) {
   const areas = [hallArea(hallSection({ sectionId: 'stalls', rows, at: [0, 0] }), states)]
   const inventory = { event: { eventId: 'event' } as Event, areas, stages: [], ticketTypes: [] }

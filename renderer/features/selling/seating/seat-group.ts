@@ -12,7 +12,7 @@ import { type Gathering, type Group, useDesk } from '../desk'
 import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 
-/* Helpers for the group of seats that the price keys chose: its basket lines and its position in the house. */
+/* Helpers for the group of seats that the price keys chose: its basket lines and its position in the venue. */
 
 /** Builds the group for these seats, with their current arrangement. */
 export function groupOf(

@@ -23,8 +23,8 @@ import { warnOfNoOther, warnOfSeats } from './seat-warnings'
 import { sharedOut } from './shared-out'
 
 /*
- * The price keys in a house with numbered seats. A key is sent at once, and those that follow before its answer go as
- * one hold. Each hold swaps the customer's seats for the best seats together, so the customer is never without seats.
+ * The price keys in a venue with numbered seats. A key is sent at once, and those that follow before its answer go as one
+ * hold. Each hold swaps the customer's seats for the best seats together, so the customer is never without seats.
  */
 
 let queue = Promise.resolve()

@@ -32,7 +32,7 @@ export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boo
   const { bill, currency, isShown } = props
   const isOpen = useTill(state => state.sale.step === 'open')
   const timeZone = useTimeZone()
-  // Most invoices go to the house's own country.
+  // Most invoices go to the venue's own country.
   const [form, setForm] = useState<InvoiceForm>(() => ({
     ...emptyInvoice,
     name: useTill.getState().buyer?.name ?? '',

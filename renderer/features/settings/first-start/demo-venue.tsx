@@ -13,12 +13,12 @@ async function loadDemo(): Promise<void> {
   try {
     await setUpDemo()
   } finally {
-    // Also if somebody else set the house up first: this screen no longer applies then.
+    // Also if somebody else set the venue up first: this screen no longer applies then.
     await refreshWelcome()
   }
 }
 
-/** Loads the demonstration house, which needs no setup, and shows a live count of what is loaded. */
+/** Loads the demo venue, which needs no setup, and shows a live count of what is loaded. */
 export function DemoVenue() {
   const { state, busy, run } = useAction(loadDemo)
   return (

@@ -26,7 +26,7 @@ async function makeAdmin(draft: AccountDraft): Promise<void> {
         wanted: { books: language, tickets: language, names: [] },
       })
   } finally {
-    // Also if somebody else set the house up first: this screen no longer applies then.
+    // Also if somebody else set the venue up first: this screen no longer applies then.
     await refreshWelcome()
   }
 }

@@ -19,7 +19,7 @@ const { problems: say } = settingsText
 
 type Draft = Record<'rate' | 'taxName' | 'fee' | 'feeName', string>
 
-/** Sets a production's own tax rate and fee. An empty amount follows the house. */
+/** Sets a production's own tax rate and fee. An empty amount follows the venue. */
 export function ProductionChargesCard(props: { productionId: string; currency: string }) {
   const { productionId } = props
   const venue = useTerminal(({ welcome }) => welcome?.charges) ?? {}

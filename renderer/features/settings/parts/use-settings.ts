@@ -11,7 +11,7 @@ interface Settings {
 
 export interface SellingCardProps {
   now: SellingSettings
-  /** The house's currency. */
+  /** The venue's currency. */
   currency: string
   onSaved(selling: SellingSettings): void
 }
@@ -19,7 +19,7 @@ export interface SellingCardProps {
 /** A page reads the settings once for all its cards. */
 export const ReadSettings = createContext<ReturnType<typeof useSettings> | undefined>(undefined)
 
-/** The house's settings, read again whenever a till changes them. */
+/** The venue's settings, read again whenever a till changes them. */
 export function useSettings() {
   const [settings, setSettings] = useState<Settings>()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { isCallFailure, terminal } from '../../../transport'
 
-/** The house's currency, which is the default in forms. */
+/** The venue's currency, which is the default in forms. */
 export function useVenueCurrency(): string {
   const [currency, setCurrency] = useState('EUR')
   useEffect(() => {

@@ -88,7 +88,7 @@ function VenueStep() {
   return <VenueOnce name={read.settings.house?.name} />
 }
 
-/** Asks for the house only if it had no name when the page opened. Later it is changed in the settings. */
+/** Asks for the venue only if it had no name when the page opened. Later it is changed in the settings. */
 function VenueOnce({ name }: { name: string | undefined }) {
   const [isNew] = useState(name === undefined)
   if (isNew) return <VenueSection />

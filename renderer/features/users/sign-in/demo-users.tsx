@@ -12,7 +12,7 @@ import { commonText, signInText as text } from '../../../ui/text'
 import { type DemoUser, type Tour, toursOf } from '../../../ui/tours'
 import { type ActionState, useAction } from '../../../ui/use-action'
 
-/** The demonstration's three cards, and a link for each other user. One press signs in. */
+/** The demo's three cards, and a link for each other user. One press signs in. */
 export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
   const [, navigate] = useLocation()
   const programme = useProgramme()
@@ -95,7 +95,7 @@ function TourCard(props: { tour: Tour; disabled: boolean; onPress(): void; child
   )
 }
 
-/** The page knows only a demonstration user's original password, which may have been changed. */
+/** The page knows only a demo user's original password, which may have been changed. */
 function Failure({ state, name }: { state: ActionState; name: string }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_FAILED'))
     return <FailureCallout state={state} />

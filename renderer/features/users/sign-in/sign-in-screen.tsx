@@ -7,7 +7,7 @@ import { Tonight } from './tonight'
 
 const DemoUsers = loadedBeside('DemoUsers', () => import('./demo-users'))
 
-/** Shows tonight's events and the sign-in form, and in the demonstration its three cards. */
+/** Shows tonight's events and the sign-in form, and in the demo its three cards. */
 export function SignInScreen() {
   const welcome = useTerminal(state => state.welcome)
   if (!welcome) return null

@@ -12,7 +12,7 @@ import { commonText, named, signInText as text } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 
 /**
- * The house side of the sign-in screen: the evening at a glance, live, before anybody has signed in. `children` stand
+ * The venue side of the sign-in screen: the evening at a glance, live, before anybody has signed in. `children` stand
  * above the events, and take half of their room.
  */
 export function Tonight({ welcome, children }: { welcome: Welcome; children?: ReactNode }) {

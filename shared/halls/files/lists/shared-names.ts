@@ -4,7 +4,7 @@ import type { Reading } from '../reading'
 
 type Section = readonly DraftSeat[]
 
-/** Houses use one name, such as `Left`, on several levels or in several categories. These can be different sections. */
+/** Venues use one name, such as `Left`, on several levels or in several categories. These can be different sections. */
 export function partSharedNames(seats: Section, reading: Reading): void {
   const shared = sectionsOf(seats).flatMap(section => {
     const by = hasLevels(section) ? ('level' as const) : ('zone' as const)

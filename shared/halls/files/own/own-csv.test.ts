@@ -99,7 +99,7 @@ it('has no cell that a spreadsheet would run or cut', () => {
   )
 })
 
-it('has semicolons and decimal commas for a German house', () => {
+it('has semicolons and decimal commas for a German venue', () => {
   expect(csvOf(gridPlan({ rows: 1, seats: 1 }), ',')).toContain(
     '\r\nseat;Section 1;1;1;Front;1;1,25;seat;s1-1-1;',
   )

@@ -90,7 +90,7 @@ function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
   )
 }
 
-/** A title without the names of the house's performances, which may have any words. */
+/** A title without the names of the venue's performances, which may have any words. */
 const besideShows = (title: string, { venue }: Reading): string =>
   venue.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
 
@@ -120,7 +120,7 @@ export function objectionsUnder(heading: string, kind: Kind, { venue }: Reading)
   const today = new Date(venue.nowMs).toISOString().slice(0, 10)
   const isAhead = (cell: string) => (dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? '') > today
   const [isAgainst, isInFavour] = [against.test(folded(heading)), inFavour.test(plain(heading))]
-  // The house sends no text messages.
+  // The venue sends no text messages.
   if (kind === 'customers' && /\b(sms|texts?)\b/.test(folded(heading))) return () => undefined
   const isOpening = kind === 'events' && opensSale.test(plain(heading))
   const isPreference =
@@ -129,7 +129,7 @@ export function objectionsUnder(heading: string, kind: Kind, { venue }: Reading)
   const isEnd = kind === 'customers' && endsConsent.test(plain(heading))
   return (cell: string): string | undefined => {
     if (isEnd) return isDate(cell) && !isAhead(cell) ? heading : undefined
-    // The house keeps no first day for a card.
+    // The venue keeps no first day for a card.
     if (kind === 'gift-cards' && /^(validfrom|startdate|gultigab)$/.test(plain(heading)))
       return isAhead(cell) ? `${heading}: ${cell}` : undefined
     if (isAgainst && !isOpening) return isMark(cell) ? heading : undefined

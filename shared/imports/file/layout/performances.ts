@@ -45,7 +45,10 @@ export function withTitles(table: Matched, titles: readonly Line[], { venue }: R
   return withColumn({ ...table, rows }, 'event', (_, n) => said[n] ?? '')
 }
 
-/** `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` as a name and a date. One of the house's `shows` is kept whole, such as `Black Friday`. */
+/**
+ * `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` as a name and a date. One of the venue's `shows` is kept whole,
+ * such as `Black Friday`.
+ */
 function apart(text: string, shows: readonly { name: string }[] = []): { name: string; date: string } {
   const words = text.split(' ')
   const bare = (part: string[]) => part.join(' ').replace(/^[\s([,:|–-]+|[\s)\],:|–-]+$/g, '')
@@ -76,7 +79,7 @@ export function withTimeOfDayApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'time', (_, n) => words[n]?.word ?? '')
 }
 
-/** Beside a performance with its date, a plain `Date` on which the house never plays it is that of the sale. */
+/** Beside a performance with its date, a plain `Date` on which the venue never plays it is that of the sale. */
 export function withDayOfSale(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [dayAt = -1]] = [columnsOf(table, 'event'), columnsOf(table, 'start')]
   if (!/^(date|datum)$/i.test(table.headings[dayAt] ?? '') || table.match.includes('soldAt')) return table

@@ -45,7 +45,7 @@ export function refineCustomers(table: Columns, match: Match): void {
     const samples = samplesOf(table, n)
     if (purpose && samples.some(cell => flagIn(cell) === 'yes') && samples.every(flagIn)) match[n] = purpose
   }
-  // A mailing list is for letters, unless it is all that a list with e-mail addresses has.
+  // A mailing list is for letters, unless it is all that a list with email addresses has.
   const listAt = find(heading => /^(on)?mailinglist$/.test(heading))
   const isByPost = !match.includes('email') || match.some((own, n) => own === 'newsletter' && n !== listAt)
   if (listAt >= 0 && isByPost && match.includes('address') && !match.includes('post')) match[listAt] = 'post'

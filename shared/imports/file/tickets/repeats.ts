@@ -32,7 +32,7 @@ export function repeatFinder(reading: Reading) {
     const same = JSON.stringify([order.key, performance, state, tickets])
     const coded = JSON.stringify([order.key, performance, codes[0]])
     const [first] = firstWith.get(coded) ?? []
-    // The house's export has a party's barcode in each of its rows.
+    // The venue's export has a party's barcode in each of its rows.
     if (first && codes.length === 1 && reading.origin === ownSystem && row.text('order')) {
       first.isCodeShared = true
       joinParty(tickets, codes[0])

@@ -103,7 +103,7 @@ const notedEnd =
 const notedDebt =
   /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later|\w+day)|zahlt|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bez(ahlt)?|anzahlung|offen|rechnung)\b/i
 
-/** A seat list may have the house's own holds among its buyers. */
+/** A seat list may have the venue's own holds among its buyers. */
 const keptSeats =
   /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|free|available|empty|unsold|not (yet )?sold|no sale|returns?|released|unallocated|unused|left ?over|remaining|r[üu]cklauf|nicht verkauft|spare|vacant|broken|frei|gesperrt|dienstplatz)$|\b(allocation|not for sale|keep (free|clear|empty)|broken seat|do not sell)\b/i
 

@@ -81,7 +81,7 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
   )
 }
 
-/** Whether a row has several price types, or the house's prices for its show speak against its price being one ticket's. */
+/** Whether a row has several price types, or the venue's prices for its show speak against its price being one ticket's. */
 function looksLikeTotal(row: TicketRow, tickets: number, { venue }: Reading): boolean {
   const minor = row.minor('price', currencyOf(row)) ?? 0
   const prices = venue.performances.flatMap(
@@ -100,7 +100,10 @@ export function partyPricesOf(row: TicketRow, currency: string): number[] | unde
   return prices.length > 0 && prices.every(own => own !== undefined) ? prices : undefined
 }
 
-/** Gives what the house has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says otherwise. */
+/**
+ * Gives what the venue has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says
+ * otherwise.
+ */
 export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
   let areTotals: boolean | undefined
   const answers = new WeakMap<TicketRow, string>()

@@ -356,7 +356,7 @@ it('takes a comp with a face value for free, and a fee under “Item” for no t
   expect(entries.map(({ tickets }) => tickets[0]?.priceMinor)).toEqual([0, 16_00])
 })
 
-it('asks about a cancellation that stands in a name or a note, and wants the year of a day that the house lacks', () => {
+it('asks about a cancellation that stands in a name or a note, and wants the year of a day that the venue lacks', () => {
   const { asked, reasons } = read([
     'Name,Event,Date,Seat,Price,Notes',
     'Uma Day (cancelled),Gala,30 Apr,F1,20,',

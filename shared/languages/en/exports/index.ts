@@ -114,7 +114,7 @@ export const exportText = {
     guestList: 'Guest list',
     /** The type of a performance whose file names none. */
     usualType: 'Event',
-    /** Stands for the seller of what the house’s earlier system sold. */
+    /** Stands for the seller of what the venue’s earlier system sold. */
     soldBefore: 'Sold before',
   },
 }

@@ -17,7 +17,7 @@ export const signInText = {
     manager: { title: 'See revenue', says: 'See live charts of sales for today and this season.' },
     admin: { title: 'Check the cluster', says: 'Review its health, backups and fault tolerance.' },
   },
-  /** For a demonstration user whose password was changed. */
+  /** For a demo user whose password was changed. */
   typeIt: (name: string) => `${name}’s password was changed.`,
   typeItNext: 'Enter it on the right.',
   signInAs: (name: string) => `Sign in as ${name}`,

@@ -45,7 +45,7 @@ const entries = ['play', 'gala', past].flatMap((performance, n) =>
   ),
 )
 
-it('leaves a sound house wherever the power is cut, and doubles nothing when the file comes again', async () => {
+it('leaves a sound venue wherever the power is cut, and doubles nothing when the file comes again', async () => {
   const venue = await start()
   await using _ = { [Symbol.asyncDispose]: venue.close }
   const { keys: connection, staff } = venue.foyer

@@ -187,7 +187,7 @@ it('takes back a list that has moved a booking to another date, and names the ag
   expect(notSold).toMatchObject([{ state: 'blocked', agency }])
 })
 
-it('gives the house its standing places back before the quota, also when a list is taken back', async () => {
+it('gives the venue its standing places back before the quota, also when a list is taken back', async () => {
   const { blocks, imports } = venue.foyer.staff
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,10'])
   const [{ eventId = '' } = {}] = await broughtOf(venue, keyspace.event)

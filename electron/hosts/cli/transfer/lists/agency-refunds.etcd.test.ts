@@ -19,7 +19,7 @@ const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, 
   venue = own
 })
 
-it('lets an agency refund what it took: it owes less, and no money leaves the house', async () => {
+it('lets an agency refund what it took: it owes less, and no money leaves the venue', async () => {
   const { staff, keys } = venue.foyer
   const list = [
     'Order,Barcode,Event,Row,Seat,Price',

@@ -44,7 +44,7 @@ it('writes off a card that a later file has ended', async () => {
   ])
 })
 
-it('says that the house has issued a card of that code itself', async () => {
+it('says that the venue has issued a card of that code itself', async () => {
   const own = keyspace.gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency: 'EUR' })
   await venue.foyer.keys.txn({ compare: [], success: [put(keyspace.gift.key('RAFFLE50'), own)] })
   expect((await venue.imported('a.csv', ['Code,Balance', 'RAFFLE50,10'])).said).toContain(

@@ -78,7 +78,7 @@ it('keeps the address of a customer whose later row has another town and no stre
   expect(entries).toContainEqual(expect.objectContaining({ address: '6 Bell Ln\nLudlow', notes: 'Hereford' }))
 })
 
-it('keeps apart two people of one surname who share an e-mail address', async () => {
+it('keeps apart two people of one surname who share an email address', async () => {
   const people = (name: string, ...rows: string[]) =>
     venue.imported(name, ['Name,Email,Newsletter,Notes', ...rows])
   await people(
@@ -134,7 +134,7 @@ it('returns no order to a buyer whose list was taken back', async () => {
   ])
 })
 
-it('passes an order to another name at the same e-mail address, once', async () => {
+it('passes an order to another name at the same email address, once', async () => {
   const sheet = (name: string) =>
     venue.imported(`${name}.csv`, ['Order,Name,Email,Event,Row,Seat', `K1,${name},home@example.org,play,1,1`])
   await sheet('David Dunn')

@@ -42,7 +42,7 @@ it('keeps the prices of tickets that a later list has without any', async () => 
   expect(await orderWith('770001')).toMatchObject({ totalMinor: 20_00 })
 })
 
-it('moves a whole party whose buyer the house knows by a longer name', async () => {
+it('moves a whole party whose buyer the venue knows by a longer name', async () => {
   await venue.imported('people.csv', ['Name,Email', 'John Smith,john@example.org'])
   const sheet = (name: string, seats: string) =>
     venue.imported(name, [
@@ -102,12 +102,12 @@ it('counts a refund that cannot come in against the old total, and frees no seat
   expect(said).not.toContain('They take no seat')
 })
 
-it('gives a reservation without a price the house’s', async () => {
+it('gives a reservation without a price the venue’s', async () => {
   const { totalMinor } = await venue.imported('a.csv', ['Order,Event,Row,Seat,Paid', 'K1,play,1,1-2,to pay'])
   expect([totalMinor, (await orderWith('K1')).totalMinor]).toEqual([{ EUR: 60_00 }, 60_00])
 })
 
-it('shares an order’s sum by the house’s prices, with a carer aside', async () => {
+it('shares an order’s sum by the venue’s prices, with a carer aside', async () => {
   const show = 'Hamlet,2099-05-03 19:30'
   await programme('a.csv', `${show},Barn,80,12,6`)
   const rows = [
@@ -119,7 +119,7 @@ it('shares an order’s sum by the house’s prices, with a carer aside', async 
   expect(await venue.imported('c.csv', rows)).toMatchObject({ written: 0 })
 })
 
-it('takes a price’s name for the house’s type that it does not negate, and says so', async () => {
+it('takes a price’s name for the venue’s type that it does not negate, and says so', async () => {
   const names = [
     'Non-child',
     'Adult (no concession)',
@@ -158,7 +158,7 @@ it('counts a ticket that stays on another date here as a difference of the file�
   ])
 })
 
-it('asks what a price is for that the house’s prices show to be a sum', async () => {
+it('asks what a price is for that the venue’s prices show to be a sum', async () => {
   const tried = async (price: number) =>
     (await venue.imported('a.csv', ['Order,Event,Row,Seat,Price', `K1,play,1,1-3,${price}`], '--trial')).ok
   expect([await tried(90), await tried(30)]).toEqual([false, true])
@@ -186,7 +186,7 @@ it('cancels the seat that a booking has lost, also where its name was corrected'
   expect((await orderWith('Hill')).lines).toHaveLength(1)
 })
 
-it('shows both tickets of an order that swap their seats as changed, and keeps a new e-mail address', async () => {
+it('shows both tickets of an order that swap their seats as changed, and keeps a new email address', async () => {
   const sheet = (email: string, ...seats: number[]) => [
     'Order,Barcode,Event,Row,Seat,Name,Email',
     ...seats.map((seat, n) => `K1,77000${n},gala,1,${seat},Ida Varga,${email}`),

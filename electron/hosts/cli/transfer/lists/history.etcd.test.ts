@@ -105,7 +105,7 @@ it('takes a performance off sale that a later programme calls postponed', async 
   expect(entries.at(-1)).toMatchObject({ name: 'talk', isOnSale: false })
 })
 
-it('shares a row’s sum by the house’s prices if they add up to it, and finds a barcode without its hyphens', async () => {
+it('shares a row’s sum by the venue’s prices if they add up to it, and finds a barcode without its hyphens', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price,Child', 'gig,2099-01-01 20:00,9,16,9'])
   const sold = [
     'Order,Barcode,Event,Tickets,Total',
@@ -152,7 +152,7 @@ it('leaves an order to its guest, if another list has its number with another na
     expect((await orderWith(name)).elsewhere?.tickets).toMatchObject([{ code }])
 })
 
-it('takes a price type back with the last performance that has it, and leaves those of the house', async () => {
+it('takes a price type back with the last performance that has it, and leaves those of the venue', async () => {
   const listed = async () => (await venue.foyer.staff.events.lists({})).priceTypes.map(own => own.name)
   const before = await listed()
   const programme = (name: string, day: string) =>
@@ -180,7 +180,7 @@ it('names a price that lacks its decimal point, and a sum without a count that i
   expect(said).toMatch(/for several people, and no seats: 2 rows.*K2: 48/)
 })
 
-it('takes a senior whom the house does not know for a concession', async () => {
+it('takes a senior whom the venue does not know for a concession', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price,Concession', 'gig,2099-01-01 20:00,9,16,12'])
   await venue.imported('t.csv', ['Order,Event,Type,Price', 'K1,gig,Senior,12'])
   expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'concession' }])

@@ -123,7 +123,7 @@ async function bring(
   }
   const isOpen = questions.some(own => own.isOpen)
   const by = commandActor()
-  // Until the seller is known, the house would judge the rows by a guess.
+  // Until the seller is known, the venue would judge the rows by a guess.
   const isSellerOpen = questions.some(own => own.id === 'seller' && own.isOpen)
   const send = async (isTrial: boolean) =>
     isSellerOpen
@@ -136,7 +136,7 @@ async function bring(
             goesOn: () => !signal.aborted,
           })
         : { ...noVerdicts(), importId: undefined, fates: found.entries.map(() => 'new' as const) }
-  // Only the house knows whether a seat is taken.
+  // Only the venue knows whether a seat is taken.
   const tried = kind === 'tickets' && !flags.allowsRejected ? await send(true) : undefined
   const ok = !isOpen && (flags.allowsRejected || rejected.length + (tried?.refused.length ?? 0) === 0)
   const isTrial = flags.isTrial || !ok

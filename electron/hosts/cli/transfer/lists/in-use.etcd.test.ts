@@ -11,7 +11,7 @@ import { holdSingle } from '../../../../tools/testing/season-venue'
 import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
-/* Imports beside what the house does itself. */
+/* Imports beside what the venue does itself. */
 
 let venue: Importing
 const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {

@@ -47,7 +47,7 @@ it('keeps the zeros of barcodes and order numbers that a later file has lost', a
   expect(await scan('00410001')).toBe('admitted')
 })
 
-it('knows a customer with a new e-mail address by name and telephone, and takes back an address that was passed on', async () => {
+it('knows a customer with a new email address by name and telephone, and takes back an address that was passed on', async () => {
   const people = (...rows: string[]) => ['Name,Email,Phone', ...rows]
   const addresses = async () =>
     (await allUnder(venue.foyer.keys, keyspace.user.prefix()))

@@ -41,7 +41,7 @@ const people = [
   '5,Cleo Gill,cleo@example.org,,no',
 ]
 
-it('finds the house’s customers, changes what a later file changes, and takes each import back', async () => {
+it('finds the venue’s customers, changes what a later file changes, and takes each import back', async () => {
   const { staff } = foyer
   await staff.customers.create({ username: 'ada', name: 'Finch, Ada', email: 'ada@example.org' })
   await staff.customers.create({ username: 'ben', name: 'Ben Roth', phone: '+49 30 5550102' })

@@ -52,7 +52,7 @@ async function changeOrders(seed: number) {
 }
 
 it.each([1, 2, 3, 5, 6, 8])(
-  'neither the last file nor the own export undoes what the house has changed (seed %i)',
+  'neither the last file nor the own export undoes what the venue has changed (seed %i)',
   async seed => {
     await openSmallVenue(venue.foyer.keys)
     const old = openOldSystem(seed)

@@ -12,7 +12,7 @@ const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
   venue = own
 })
 
-/** The house's tickets and old barcodes, as the old system words them. */
+/** The venue's tickets and old barcodes, as the old system words them. */
 async function exported() {
   const path = join(venue.folder, 'out.csv')
   await venue.run('export', 'tickets', path)
@@ -30,7 +30,7 @@ async function exported() {
   }
 }
 
-/** Imports four files of an old system, compares the house with it after each, and takes them all back. */
+/** Imports four files of an old system, compares the venue with it after each, and takes them all back. */
 async function follow(
   old: ReturnType<typeof openOldSystem>,
   fileOf: (day: string) => string[],

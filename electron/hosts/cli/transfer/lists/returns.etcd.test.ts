@@ -254,7 +254,7 @@ it('cancels the unused tickets of a party of which one has come in', async () =>
   expect(await seatsOf('770001')).toEqual([1])
 })
 
-it('exports a party’s barcode and who has come in, for this house and for another', async () => {
+it('exports a party’s barcode and who has come in, for this venue and for another', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-3,3,20,Ida Varga')
   expect(await scan('770001')).toBe('admitted')
   const path = join(venue.folder, 'out.csv')
@@ -304,7 +304,7 @@ it('does not count a scan that an usher has taken back as a guest who has come i
   ])
 })
 
-it('takes a party without seats for those tickets that the house has not refunded', async () => {
+it('takes a party without seats for those tickets that the venue has not refunded', async () => {
   const sheet = (name: string, figures: string) =>
     venue.imported(name, ['Order,Barcode,Event,Tickets,Total', `K1,770001,play,${figures}`])
   await sheet('a.csv', '3,60')

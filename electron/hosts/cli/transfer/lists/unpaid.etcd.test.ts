@@ -88,7 +88,7 @@ it('takes the money for a past performance that is still owed, and notes a refun
   expect((await venue.run('import', own, '--trial')).said).toMatch(/Here already: 14/)
 })
 
-it('counts a reservation that is paid here in the line of the house’s price of that name', async () => {
+it('counts a reservation that is paid here in the line of the venue’s price of that name', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', ['Order,Event,Row,Seat,Price,Status', 'K1,gala,1,1,30,unpaid'])
   await staff.orders.collect({ ...stepOn(await orderWith('K1')), payments: cash(30_00) })

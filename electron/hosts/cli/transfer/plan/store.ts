@@ -50,7 +50,7 @@ function checkUndisturbed({ name, editor }: HallRow, layout: Layout | undefined)
     )
 }
 
-/** Saves `plan` as a page would. @returns its version, and whether the house's level kept it a draft */
+/** Saves `plan` as a page would. @returns its version, and whether the venue's level kept it a draft */
 export async function store(
   { halls }: PlanTarget,
   { before: _, ...target }: Target,

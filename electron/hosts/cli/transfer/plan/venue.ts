@@ -14,7 +14,7 @@ import { withReplica } from '../with-replica'
 
 export interface PlanTarget {
   halls: Halls
-  /** The words of the house's books. */
+  /** The words of the venue's books. */
   words: Catalogue
   /** Until then a plan can only be a draft. */
   isSetUp: boolean

@@ -178,7 +178,7 @@ it('imported money is in no cash, no shift and no tax, and a date in the future 
   expect((await exported())[key]).toEqual(data[key])
 })
 
-it('an imported admin is a customer who signs in by address, and the house still gets its first admin', async () => {
+it('an imported admin is a customer who signs in by address, and the venue still gets its first admin', async () => {
   await imported(large)
   await using own = await till()
   const hashOf = async (username: string) =>

@@ -27,7 +27,7 @@ export function isOfItsDay(order: Known, entry: Entry<'tickets'>, nowMs: number,
   return one === other
 }
 
-/** No file deletes from a note, because the house may have written it. @returns whether the note has got more */
+/** No file deletes from a note, because the venue may have written it. @returns whether the note has got more */
 function addToNote(order: Known, { order: { notes = '' } }: Entry<'tickets'>): boolean {
   const had = order.note ?? ''
   const note = [had, ...notes.split(' · ').filter(part => !had.includes(part))].filter(Boolean).join(' · ')

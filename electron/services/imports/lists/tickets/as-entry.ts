@@ -4,7 +4,7 @@ import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { isStillThere, type Match, wasRefunded } from './matching'
 
 /**
- * What the house has of a row, for the trial: those of these tickets that are for the first one's performance.
+ * What the venue has of a row, for the trial: those of these tickets that are for the first one's performance.
  * @param wasPaid as their order was before this file
  */
 export function asEntry(
@@ -12,7 +12,7 @@ export function asEntry(
   wasPaid: boolean,
   name: string | undefined,
 ): Entry<'tickets'> {
-  // Of a party that has lost some tickets here, the house still has the others.
+  // Of a party that has lost some tickets here, the venue still has the others.
   const left = all.filter(own => isStillThere(own) && !own.old.isCancelled)
   const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first

@@ -37,7 +37,10 @@ type StoredPackage = ReturnType<typeof keyspace.package.read>
 /** A season is shorter than this, so a package of the same name on later dates is the next season's. */
 const seasonMs = 330 * 86_400_000
 
-/** The packages that subscribers have. One that the house lacks is made, without prices and not on sale, so that it can be renewed. */
+/**
+ * The packages that subscribers have. One that the venue lacks is made, without prices and not on sale, so that it can be
+ * renewed.
+ */
 export async function openPackages({ parts: { connection, replica }, importId }: Occasion) {
   const kind = keyspace.package
   const records = await readAll(connection, kind)

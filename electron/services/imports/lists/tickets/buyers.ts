@@ -112,7 +112,7 @@ export function openBuyers(occasion: Occasion) {
       const { buyer } = entry.order
       if (!buyer || !order.isOpen) return false
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
-      // Another name at the same e-mail address may be another buyer.
+      // Another name at the same email address may be another buyer.
       if (had && isSamePerson(had, hadName(had, buyer) ? buyer : { ...buyer, email: undefined })) {
         const taken = (await customers()).takeAs(had.username, buyer)
         await turn.writeFirst(taken)

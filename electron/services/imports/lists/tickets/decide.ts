@@ -18,9 +18,9 @@ type Sold = Entry<'tickets'>
 
 /** What the trial shows beside a row. */
 interface Shown {
-  /** What the house had of it. */
+  /** What the venue had of it. */
   here?: Sold | undefined
-  /** The prices that the house has given its tickets, if they are others. */
+  /** The prices that the venue has given its tickets, if they are others. */
   prices?: number[]
 }
 
@@ -83,7 +83,7 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   const settled = fateWithoutChange(entry, { matches, isOther, differs, isAmended })
   const wasAmended = known.some(({ old }) => drafts.asBefore(old) !== old)
   if (settled) return { fate: settled === 'same' && wasAmended ? 'changed' : settled }
-  // The file may have moved a ticket that the house has changed since. A further one would double it.
+  // The file may have moved a ticket that the venue has changed since. A further one would double it.
   const isChangedHere = (own: Match) =>
     !own.order.isOpen &&
     (own.old.eventId === eventId || (known.length === 0 && desk.isLeftByFile(own, entry, turn)))
@@ -156,7 +156,7 @@ async function ordersMeant(
   return [...new Set([...named, ...(await buyers.correctedAmong(seated, entry))])]
 }
 
-/** Whether a row that is new to the house has to do with a booking or a code that the house has. */
+/** Whether a row that is new to the venue has to do with a booking or a code that the venue has. */
 async function doubtOfNew(
   desk: Desk,
   rows: Rows,

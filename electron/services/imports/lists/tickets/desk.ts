@@ -21,7 +21,7 @@ import { createSeating } from './seating'
 import { createTwinFinder } from './twins'
 import { zerosOf } from './zeros'
 
-/** What the steps of one import of tickets share: the house's records, the drafts, and what earlier rows have meant. */
+/** What the steps of one import of tickets share: the venue's records, the drafts, and what earlier rows have meant. */
 export type Desk = Awaited<ReturnType<typeof openDesk>>
 
 export async function openDesk(occasion: Occasion) {
@@ -64,7 +64,7 @@ export async function openDesk(occasion: Occasion) {
     meantByRefused: new Map<string, OldTicket[]>(),
     /** The file has these orders, even if their tickets are not found in it. */
     withRefused: new WeakSet<Known>(),
-    /** These tickets of the house, as a row that the trial can show. */
+    /** These tickets of the venue, as a row that the trial can show. */
     entryOf: async (first: Match, ...more: Match[]) =>
       asEntry(
         [first, ...more],

@@ -67,7 +67,7 @@ export function createDrafts(
       own.buyer === username &&
       isOfItsDay(own, entry, clock.now(), timeZone) &&
       own.elsewhere.tickets.length < ticketsInOrder
-    // Without a date, what the earlier system sold must count on no day that the house has sold on since.
+    // Without a date, what the earlier system sold must count on no day that the venue has sold on since.
     const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
     const at = soldAt(entry, clock.now()) ?? new Date(undatedMs).toISOString()
     return (

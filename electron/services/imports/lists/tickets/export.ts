@@ -10,7 +10,10 @@ import { allOrders } from '../../../orders'
 import { type Parts, readAll } from '../shelf'
 import { enteredTickets, ticketAt } from './entered'
 
-/** Every ticket that is sold or reserved. Only an old barcode can be written: the house's own are signed when they are printed. */
+/**
+ * Every ticket that is sold or reserved. Only an old barcode can be written: the venue's own are signed when they are
+ * printed.
+ */
 export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'>[]> {
   const users = new Map(
     (await readAll(connection, keyspace.user)).map(({ value }) => [value.username, value]),

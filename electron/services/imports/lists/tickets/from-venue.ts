@@ -5,7 +5,7 @@ import type { Match } from './matching'
 import type { Places } from './places'
 import type { Verdict } from './seating'
 
-/** The tickets of a row that newly take a seat which the house holds, or one beyond their agency's quota. */
+/** The tickets of a row that newly take a seat which the venue holds, or one beyond their agency's quota. */
 export function takenFromVenue(
   places: Places,
   entry: Entry<'tickets'>,

@@ -15,13 +15,13 @@ export interface Match {
 }
 
 /**
- * The ticket of these orders that a file means: the one with its barcode, or else the one on its seat. Tickets without either
- * are counted.
+ * The ticket of these orders that a file means: the one with its barcode, or else the one on its seat. Tickets without
+ * either are counted.
  * @param isWhole the file has the whole order, so a barcode may have moved from another performance
  * @param isMatched an earlier row meant it
  * @param isListed this barcode still holds: a row of the file has it, or the file only adds
  * @param isForOtherRow the ticket has another price's name, and another row of the order has that
- * @param number the order's in the file. The house's own export has the one that it has here
+ * @param number the order's in the file. The venue's own export has the one that it has here
  */
 export function matchOf(
   orders: readonly Known[],
@@ -52,7 +52,7 @@ export function matchOf(
   const isUsed = ({ cancelled }: OldTicket) =>
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
   // A cancelled row means a ticket that is cancelled already, if a row did that; then one at its price; then one that the
-  // house has refunded; then one without a barcode. A valid row means a refunded one last.
+  // venue has refunded; then one without a barcode. A valid row means a refunded one last.
   const rankOf = ({ order, old }: Match) =>
     (isWhole && !reversal && old.cancelled?.wasLeftOut
       ? 16
@@ -67,7 +67,7 @@ export function matchOf(
     .sort((a, b) => rankOf(a) - rankOf(b))
   /** A party's one barcode does not say which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
-  /** The house's export has no barcode for a ticket that was printed again. */
+  /** The venue's export has no barcode for a ticket that was printed again. */
   const isExportedBare = (own: Match) => own.order.number === number && isReprinted(own)
   const hasPassedItOn = (own: Match) =>
     own.old.isCodeShared &&
@@ -140,10 +140,10 @@ export function leftBehind(
   return orders.flatMap(order => order.elsewhere.tickets.filter(isLeft).map(old => ({ order, old })))
 }
 
-/** Any other order is the house's own, and its rows come from the house's export. */
+/** Any other order is the venue's own, and its rows come from the venue's export. */
 export const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
 
-/** Whether the house has left a ticket on its place. */
+/** Whether the venue has left a ticket on its place. */
 export const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =>
   isOpen ||
   !held ||
@@ -170,7 +170,7 @@ export const losesDeposit = (matches: readonly Match[]): boolean =>
     return !isPaid && depositMinor > ticketsMinor(left)
   })
 
-/** Whether the house has given its own money back for a ticket. */
+/** Whether the venue has given its own money back for a ticket. */
 export function wasPaidBackHere(match: Match): boolean {
   const { refunds = [] } = match.order.held?.value ?? {}
   const own = refunds.filter(({ lines }) => lines.some(line => isSamePlace(line, match.old)))
@@ -184,7 +184,7 @@ export function wasPaidBackHere(match: Match): boolean {
   )
 }
 
-/** What a cancelled row comes to whose tickets the house no longer has. */
+/** What a cancelled row comes to whose tickets the venue no longer has. */
 export function fateOfGone(all: readonly Match[]): Fate {
   const matches = all.filter(own => !own.old.isCancelled)
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
@@ -231,7 +231,7 @@ export function codesAfter(
   return { code, partyCode, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
 
-/** The house's own export may have the seller behind the name of a price. */
+/** The venue's own export may have the seller behind the name of a price. */
 const isOtherName = (said: string | undefined, had: string | undefined) =>
   said !== undefined && had !== undefined && said !== had && !said.startsWith(`${had} (`)
 
@@ -239,7 +239,10 @@ const isOtherName = (said: string | undefined, had: string | undefined) =>
 export const movesAway = (ticket: Ticket | undefined, old: OldTicket): boolean =>
   (ticket?.areaId ?? old.areaId) !== old.areaId || (ticket?.slot ?? old.slot) !== old.slot
 
-/** Whether a file's ticket is not what the house has: it is new, valid again, elsewhere, scanned, or has another price or barcode. */
+/**
+ * Whether a file's ticket is not what the venue has: it is new, valid again, elsewhere, scanned, or has another price or
+ * barcode.
+ */
 export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | undefined): boolean {
   if (!match) return true
   const { order, old } = match
@@ -247,7 +250,7 @@ export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | un
   const hasMoved = old.eventId !== eventId || movesAway(ticket, old)
   const hasOtherPrice =
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
-  // The house's own export has a party's barcode on the ticket that it has passed to.
+  // The venue's own export has a party's barcode on the ticket that it has passed to.
   const isPassedOn = order.elsewhere.tickets.some(
     own => own.isCodeShared && own.code === code && (!order.isOpen || isReprinted({ order, old: own })),
   )

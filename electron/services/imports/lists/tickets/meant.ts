@@ -4,7 +4,7 @@ import type { Parts, Turn } from '../shelf'
 import { isImported, isStillThere, type Match } from './matching'
 import type { Known } from './orders'
 
-/** Which of the house's tickets a file has meant so far, and which it lacks. */
+/** Which of the venue's tickets a file has meant so far, and which it lacks. */
 export function createMeant({ replica, clock }: Parts) {
   const matched = new WeakSet<OldTicket>()
 

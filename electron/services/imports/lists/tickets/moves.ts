@@ -6,7 +6,7 @@ import { type Match, movesAway } from './matching'
 
 /**
  * What a row moves within its order.
- * @param matches the house's ticket for each of the row's
+ * @param matches the venue's ticket for each of the row's
  * @param matched the tickets that a row has meant so far
  */
 export function movesOf(

@@ -15,7 +15,7 @@ import { firstNames } from '../../../settings'
 import { termsOf } from '../../venue/terms'
 import { priceTypeOf } from '../price-types'
 
-/** What files say of an order. All else follows from this and from the house. */
+/** What files say of an order. All else follows from this and from the venue. */
 export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
   elsewhere: NonNullable<Order['elsewhere']>
   isPaid: boolean
@@ -83,7 +83,7 @@ function keptUntil(lines: readonly TicketLine[], nowMs: number): string {
   return ahead.sort()[0] ?? new Date(nowMs + owedForMs).toISOString()
 }
 
-/** The order as the house keeps it. It bears no fee, and the tax that its prices include today. */
+/** The order as the venue keeps it. It bears no fee, and the tax that its prices include today. */
 export function orderOf(
   state: ReplicaState,
   { isPaid, depositMinor = 0, at, ...said }: Said,

@@ -15,9 +15,9 @@ export type HeldOrder = Held<Order & Stored>
 
 /** An order that a file may speak of. */
 export interface Known extends Said {
-  /** Absent until it is first written, and for an order that the house has sold itself. */
+  /** Absent until it is first written, and for an order that the venue has sold itself. */
   held?: HeldOrder
-  /** The order, if the house has sold it itself. */
+  /** The order, if the venue has sold it itself. */
   ofVenue?: Order
   /** Its tickets and its money are as files made them, so a file may change it. */
   isOpen: boolean
@@ -33,7 +33,7 @@ export async function readImported({ connection }: Pick<Parts, 'connection'>): P
   return all
 }
 
-/** Whether the house has only written a note on it, or printed tickets again. */
+/** Whether the venue has only written a note on it, or printed tickets again. */
 const hasSameTickets = ({ steps = [], operations, erasedAt, moves, cancelled }: Order): boolean =>
   steps.length > 0 &&
   steps.length === operations.length &&
@@ -73,7 +73,7 @@ export async function openOrders(parts: Parts) {
     withCode: (code: string) => byCode.get(code.toLowerCase()),
     lastOrder: () => last,
     nextNumber: () => numberText(tillElsewhere, 'order', ++last),
-    /** The order that has this as its number here, as in the house's own export. */
+    /** The order that has this as its number here, as in the venue's own export. */
     async numbered(number: string, eventId: string): Promise<Known | undefined> {
       if (/^\w+-\d{6,}$/.test(number) && !byNumber.has(number) && !searched.has(eventId)) {
         searched.add(eventId)

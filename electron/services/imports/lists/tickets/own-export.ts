@@ -4,7 +4,7 @@ import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import type { Known, Orders } from './orders'
 
-/** Recognises the rows of the house's own export, for orders that the house has sold or changed itself. No file changes those. */
+/** Recognises the rows of the venue's own export, for orders that the venue has sold or changed itself. No file changes those. */
 export function createOwnExport(orders: Orders) {
   const met = new WeakSet<TicketLine>()
   const exported = new WeakSet<Known>()

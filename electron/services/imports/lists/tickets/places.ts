@@ -48,7 +48,7 @@ export function openPlaces(
     own?.state === 'block' ? agencyOf(own, inventoryOf(place.eventId)?.event?.value ?? {}) : undefined
   const rivals = (place: Place) => rivalsOf(replica.state, { ...place, placeLabel: '' })
 
-  /** A sold ticket outweighs a hold of the house, but not another agency's quota. */
+  /** A sold ticket outweighs a hold of the venue, but not another agency's quota. */
   function holderOf(place: Place, agency: string | undefined): Holder | undefined {
     for (const own of [place, ...rivals(place)]) {
       const found = claimAt(own)
@@ -134,7 +134,7 @@ export function openPlaces(
       const key = claimKey(line)
       if (has?.has(key)) continue
       const block = blocksBehind.get(key)
-      // The house gets its standing places back first: the agency's other ticket is now one of its quota.
+      // The venue gets its standing places back first: the agency's other ticket is now one of its quota.
       const heir = soldBeyond(line, own => Boolean(had?.has(own) && !has?.has(own)))
       const kept = heir ? undefined : block
       ops.push(kept ? put(key, kept) : remove(key), ...(block ? [remove(lentKey(line))] : []))
@@ -172,7 +172,7 @@ export function openPlaces(
     /** Whether the place is the agency's, or was until one of its tickets took it. */
     isInQuota: (place: Place, agency: string) =>
       [stored, blocksBehind].some(texts => agencyAt(place, read(texts.get(claimKey(place)))) === agency),
-    /** What the house's own hold on a place says, if it has one. */
+    /** What the venue's own hold on a place says, if it has one. */
     holdOn(place: Place): string | undefined {
       const own = read(stored.get(claimKey(place)))
       return own?.state === 'block' && !agencyAt(place, own)

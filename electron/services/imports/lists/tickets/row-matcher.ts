@@ -13,7 +13,7 @@ interface Beside {
   isBuyerOf(order: Known, entry: Sold): Promise<boolean>
 }
 
-/** Gives each ticket of a row the house's ticket that it means, among those of the orders `meant`. No later row gets that one. */
+/** Gives each ticket of a row the venue's ticket that it means, among those of the orders `meant`. No later row gets that one. */
 export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
   const isMatched = (old: OldTicket) => matched.has(old)
   const codes = new WeakMap<Turn['part'], Set<string | undefined>>()

@@ -70,7 +70,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
         verdict = await refused('code-taken')
       else if (!place) verdict = await refused(inventory?.areas.size === 0 ? 'no-places' : 'full')
       else if (inventory && !placeAt(replica.state, inventory, place)) verdict = await refused('no-places')
-      // The house has given one of this order's tickets that seat, or another plan.
+      // The venue has given one of this order's tickets that seat, or another plan.
       else if (
         holder &&
         'orderId' in holder &&

@@ -5,7 +5,7 @@ import { isStillThere, type Match } from './matching'
 /** Each list has an item for each ticket of a row. */
 interface Compared {
   matches: readonly (Match | undefined)[]
-  /** The file has another place, price or barcode than the house. */
+  /** The file has another place, price or barcode than the venue. */
   isOther: readonly boolean[]
   /** That, or only one of them has it as paid. */
   differs: readonly boolean[]
@@ -13,7 +13,7 @@ interface Compared {
   isAmended: boolean
 }
 
-/** The fate of a valid row that changes no ticket, because the house has it already, or has changed its order since. */
+/** The fate of a valid row that changes no ticket, because the venue has it already, or has changed its order since. */
 export function fateWithoutChange(
   { order, state }: Entry<'tickets'>,
   { matches, isOther, differs, isAmended }: Compared,

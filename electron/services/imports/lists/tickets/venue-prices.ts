@@ -8,7 +8,7 @@ import type { Match } from './matching'
 type Sold = Entry<'tickets'>
 type Prices = (number | undefined)[]
 
-/** What the house asks for each ticket of a row. */
+/** What the venue asks for each ticket of a row. */
 function venuePrices(
   state: ReplicaState,
   { performance: eventId, tickets, priceName: ofRow = '', isUnpriced }: Sold,
@@ -28,7 +28,7 @@ function venuePrices(
 
 const totalOf = (prices: Prices) => sum(prices.map(own => own ?? Number.NaN))
 
-/** The prices of a row's tickets as shares of their order's sum, if those that it has had or the house's add up to that. */
+/** The prices of a row's tickets as shares of their order's sum, if those that it has had or the venue's add up to that. */
 function sharesOfOrder(
   state: ReplicaState,
   entry: Sold,
@@ -46,8 +46,8 @@ function sharesOfOrder(
 }
 
 /**
- * Gives a row's tickets the prices that it leaves open. They share a sum as an earlier file had them, or else by the house's prices,
- * if either adds up to it.
+ * Gives a row's tickets the prices that it leaves open. They share a sum as an earlier file had them, or else by the
+ * venue's prices, if either adds up to it.
  * @param part the rows that have come with it
  */
 export function withPrices(

@@ -5,7 +5,7 @@ const bare = (text: string) => text.replace(/^0+(?=\d+$)/, '')
 
 /** A spreadsheet drops the zeros in front. A row that is an earlier file's gets back those of its barcodes and its number. */
 export function zerosOf(records: readonly HeldOrder[]): (entry: Entry<'tickets'>) => Entry<'tickets'> {
-  /** By what is left of them. A text that the house has as it is stands for itself. */
+  /** By what is left of them. A text that the venue has as it is stands for itself. */
   const printed = new Map<string, string>()
   function list(scope: unknown[], text: string | undefined) {
     if (text && (bare(text) === text || !printed.has([...scope, bare(text)].join())))

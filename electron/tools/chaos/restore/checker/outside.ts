@@ -5,7 +5,7 @@ import { openIn, type Value } from './reading'
 /** A till that is killed may not have the changes of so long before on its disk. */
 const journalLagMs = 1_000
 
-/** The keys of e-mails that came twice. One that only the absent till knew of does not count: no other can know that it went. */
+/** The keys of emails that came twice. One that only the absent till knew of does not count: no other can know that it went. */
 export function mailedTwice({
   mails,
   leftAloneAt,
@@ -22,7 +22,7 @@ export function mailedTwice({
   })
 }
 
-/** What the shop and the readers of e-mail have seen. `world` is the store at the end. */
+/** What the shop and the readers of email have seen. `world` is the store at the end. */
 export function outsideViolations(history: RestoreHistory, world: World): Violation[] {
   const { calls, servedRevoked } = history
   const orders = [

@@ -12,7 +12,7 @@ const calledOff = ({ terminal }: Window) => {
   return { cancellation: night?.event?.value.cancellation, area }
 }
 
-/** Operations that change the house while it is on sale. */
+/** Operations that change the venue while it is on sale. */
 export const venueOperations: readonly Operation[] = [
   {
     name: 'edit a price',

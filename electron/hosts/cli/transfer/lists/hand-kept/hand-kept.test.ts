@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { trialLines } from '#shared/testing/trial-lines'
 
-/* Models have made these sheets up, as houses keep them by hand. Each has a title after `===`, and its trial after `---`. */
+/* Models have made these sheets up, as venues keep them by hand. Each has a title after `===`, and its trial after `---`. */
 
 describe.each(['customers-and-codes', 'programme', 'tickets'])('%s', name => {
   const sheets = readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')

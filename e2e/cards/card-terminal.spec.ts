@@ -29,7 +29,7 @@ test(
     await settings.open()
     const cards = await settings.typeCardTerminal(device.settings)
     await cards.getByRole('button', { name: 'Test' }).click()
-    await expect(cards).toContainText('answers, and accepts this till')
+    await expect(cards).toContainText('is connected and ready')
     await settings.save()
     try {
       await counter.openEvent('Night Freight')
@@ -39,7 +39,7 @@ test(
       await page.keyboard.press('F9')
       await expect(atTerminal).toContainText('Please present the card')
       await page.keyboard.press('Escape')
-      await expect(page.getByRole('alert', { name: '€16.00 is not paid' })).toContainText('aborted')
+      await expect(page.getByRole('alert', { name: '€16.00 is still due' })).toContainText('cancelled')
 
       const presented = device.nextCard()
       await page.keyboard.press('F9')
@@ -58,7 +58,7 @@ test(
       await expect(page.getByText('The transaction was cancelled.')).toBeVisible()
       await page.keyboard.press('Shift+F10')
       await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
-      await expect(office.getByText(`€16.00 is back on the card for ${number}`)).toBeVisible()
+      await expect(office.getByText(`€16.00 was refunded to the card for ${number}`)).toBeVisible()
 
       await test.step('an exchange that is refused after the charge offers the money back', async () => {
         await counter.basket.getByRole('button', { name: 'Done' }).click()
@@ -76,10 +76,10 @@ test(
         answers('approves')
         await expect(counter.tender).toContainText('Try the exchange again, or refund the payment.')
         await counter.tender.getByRole('button', { name: 'Refund…' }).click()
-        await expect(page.getByText('has not gone back to the card')).toBeVisible()
+        await expect(page.getByText('has not been refunded to the card')).toBeVisible()
         await page.keyboard.press('Shift+F10')
         await expect.poll(() => device.books.made().at(3)).toMatch(/^reversal/)
-        await expect(page.getByText('is back on the card')).toBeVisible()
+        await expect(page.getByText('was refunded to the card')).toBeVisible()
       })
 
       await cards.getByRole('button', { name: 'End of day' }).click()

@@ -39,7 +39,7 @@ test(
       'USED-UP': 'has already been used up',
       'TOO-EARLY': 'is not valid yet',
       'TOO-LATE': 'is no longer valid',
-      'SALT-ONLY': 'is only for other events',
+      'SALT-ONLY': 'is only valid for other events',
       'NO-SUCH-CODE': 'NO-SUCH-CODE',
       ['X'.repeat(10_000)]: 'There is no voucher',
       'חֲבֵרִים 🎟️': 'does not exist',

@@ -38,9 +38,9 @@ test(
 
     await test.step('the gift card alone comes back', async () => {
       await counter.lastSale.getByRole('link').click()
-      await page.getByLabel('Choose Gift card').check()
+      await page.getByLabel('Select Gift card').check()
       await press('Alt+r')
-      await button(/^Give back €50.00 in cash/).click()
+      await button(/^Refund €50.00 in cash/).click()
       await expect(page.getByText('Give the customer €50.00 from the drawer.')).toBeVisible()
     })
 
@@ -48,7 +48,7 @@ test(
       await go('/counter')
       await counter.openEvent('Night Freight')
       await press('Alt+a', '1')
-      await button(/Cash, exact/).click()
+      await button(/Exact cash/).click()
       await expect(page.getByRole('status', { name: 'Printing' })).toContainText('Receipt')
     })
 
@@ -70,8 +70,8 @@ test(
       await expect(counter.lastSale).toContainText('€8.00 deposit')
       await press('Alt+c')
       await button(/^Take payment and hand over/).click()
-      await button(/^Cash, exact.*€12.50/).click()
-      await expect(page.getByText(/is paid: Cash$/)).toBeVisible()
+      await button(/^Exact cash.*€12.50/).click()
+      await expect(page.getByText(/\d paid: Cash$/)).toBeVisible()
     })
   },
 )

@@ -115,11 +115,11 @@ test('a manager saves a list for the newsletter, and a no takes a customer out o
   await expect(page).toHaveURL(/leastSpentMinor=10000/)
   await page.getByLabel('Has said yes to').selectOption('Contact details for promoters')
   await expect(page.getByRole('button', { name: 'File for the promoter' })).toBeDisabled()
-  await page.getByLabel('Has said yes to').selectOption('News by e-mail')
+  await page.getByLabel('Has said yes to').selectOption('News by email')
   expect(await file()).toEqual(before)
 
   await firstRow.click()
-  const no = page.getByRole('group', { name: 'News by e-mail' }).getByRole('button', { name: 'No' })
+  const no = page.getByRole('group', { name: 'News by email' }).getByRole('button', { name: 'No' })
   await no.click()
   await expect(no).toHaveAttribute('aria-pressed', 'true')
   await page.goBack()

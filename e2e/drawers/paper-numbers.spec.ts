@@ -34,8 +34,8 @@ test(
     await expect(z).toBeFocused()
     const [lostZ, lostShift] = [Number(await z.inputValue()) + 1, Number(await shift.inputValue()) + 1]
     for (const [typed, sentence] of [
-      ['150.00', 'only the digits'],
-      ['0', 'already given'],
+      ['150.00', 'Enter digits only'],
+      ['0', 'already been issued'],
       ['99999', 'too far above'],
     ] as const) {
       await z.fill(typed)
@@ -46,8 +46,8 @@ test(
     await page.keyboard.press('Tab')
     await page.keyboard.type(String(lostShift))
     await page.keyboard.press('Enter')
-    await expect(form).toContainText(`Go on after Z report ${lostZ} and Shift ${lostShift}?`)
-    await expect(form.getByRole('button', { name: /^Go on/ })).toBeHidden()
+    await expect(form).toContainText(`Continue numbering after Z report ${lostZ} and Shift ${lostShift}?`)
+    await expect(form.getByRole('button', { name: /^Continue/ })).toBeHidden()
     await page.keyboard.press('Alt+y')
     await expect(page.getByLabel('Float')).toBeFocused()
     await page.keyboard.type('150')
@@ -68,7 +68,9 @@ test(
     await office.keyboard.press('Alt+y')
     await open('Integrity check')
     await office.getByRole('button', { name: 'Check now' }).click()
-    await expect(missing).toContainText('No problems found, apart from gaps left by a restore', { timeout: 60_000 })
+    await expect(missing).toContainText('No problems found, apart from gaps left by a restore', {
+      timeout: 60_000,
+    })
     await expect(missing).not.toContainText('in cash belongs')
   },
 )

@@ -79,7 +79,7 @@ export async function startRecordedTerminal(inventory: Inventory): Promise<Recor
           value: { changed: [row], removed: [] },
         }))
       }),
-      venue: os.events.inventory.handler(async function* ({ signal }) {
+      inventory: os.events.inventory.handler(async function* ({ signal }) {
         yield snapshot(inventory)
         yield* following(told, signal, value => ({ kind: 'change' as const, revision, value }))
       }),

@@ -30,7 +30,7 @@ export function deskOf(glance: Glance, books: Books, terminalId: string): Desk {
     made: books.orders.filter(order => order.terminalId === terminalId).length,
     drawerMinor: books.cashMinor,
     field,
-    card: /into the card terminal|card terminal asks/.test(text)
+    card: /into the card terminal|Waiting for a card payment/.test(text)
       ? 'asked'
       : /card was not charged:/.test(text)
         ? 'declined'

@@ -57,7 +57,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   },
   'surname-sells': {
     tells: 'the letters of a surname are keys of the counter, and Enter sells what they have held',
-    foundAs: /a word was typed outside a field|the keys promised .*Find an event/,
+    foundAs: /a word was typed outside a field|the keys promised .*Search events, orders/,
     near: '"…"',
     edits: [
       {

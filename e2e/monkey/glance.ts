@@ -84,7 +84,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
     )
     return {
       isSelling:
-        basket !== null && all('section[aria-label="Exchange"], form[aria-label*=approve]').length === 0,
+        basket !== null && all('section[aria-label="Exchange"], form[aria-label*=approval]').length === 0,
       event: textOf(document.querySelector('h1')),
       typed: [...document.querySelectorAll('input')].find(isCash)?.value || count.find(Boolean) || '',
       byKey: Object.fromEntries(counted.sort()),
@@ -96,7 +96,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
       tickets: Number(/^\d[\d,]*/.exec(heading)?.[0].replace(',', '') ?? 0),
       areSeats: /seats?$/.test(heading),
       total: textOf(basket?.querySelector('output[aria-label="Total"]')),
-      parts: document.querySelectorAll('section[aria-label="Tender"] li button').length,
+      parts: document.querySelectorAll('section[aria-label="Payment"] li button').length,
       labels: Object.fromEntries(
         all('button[aria-keyshortcuts]:enabled').map(button => [keyOf(button), textOf(button)]),
       ),
@@ -105,8 +105,8 @@ export async function glanceAt(page: Page): Promise<Glance> {
         .map(field => ({ label: labelOf(field), value: isReplaced(field) ? '' : field.value })),
       focus: focused?.matches('input, textarea') ? labelOf(focused) : '',
       lastSale: textOf(all('[role=status][aria-label="Last sale"]')[0]),
-      alerts: [...all('[role=alert]'), ...all('form[aria-label*=approve]')].map(textOf).filter(Boolean),
-      hasExtras: all('section[aria-label="Tender"] dl').length > 0,
+      alerts: [...all('[role=alert]'), ...all('form[aria-label*=approval]')].map(textOf).filter(Boolean),
+      hasExtras: all('section[aria-label="Payment"] dl').length > 0,
       left: left === undefined ? undefined : Number(left),
       leftOnMap: zones.reduce((sum, count) => sum + count, 0) || undefined,
       text: textOf(document.body).replace(/\b\d+:\d\d\b/g, ''),

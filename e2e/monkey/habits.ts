@@ -89,7 +89,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['Control+ArrowRight', anyWord, 'Enter', 'Escape', 'click:Counter'] },
   // A guest says her name, a code or a sum, and no field is open: on each screen, and in the middle of a sale.
   { often: 4, does: [anyWord, 'Enter', 'Escape', 'click:Counter'] },
-  ...['Orders', 'Drawer', 'Customers'].map(screen => ({
+  ...['Orders', 'Cash_drawer', 'Customers'].map(screen => ({
     often: 1,
     does: [`click:${screen}`, anyWord, 'Enter', 'Escape', 'click:Counter'],
   })),

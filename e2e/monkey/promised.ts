@@ -61,7 +61,7 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
   if (key === 'Escape' && desk.typed !== '') return { ...desk, typed: '' }
   // Enter accepts a message's offer, and also confirms an undo.
   if (key === 'Enter')
-    return seen.alerts.some(alert => / Enter\b/.test(alert)) || /Undo T\S+\?/.test(seen.text)
+    return seen.alerts.some(alert => / Enter\b(?! (a|an|the) )/.test(alert)) || /Undo T\S+\?/.test(seen.text)
       ? undefined
       : soldForCash(desk)
   const label = opens[key]

@@ -15,7 +15,7 @@ function whyNot({ before, now }: Judged): string | undefined {
 
 /** Messages that should appear only when the till or the cluster is broken. */
 const blames =
-  /did not accept|inside the till|log of this till|connection to the till|answer was lost|may have been done/i
+  /did not accept|went wrong on this till|this till’s log|connection to the till|no confirmation was received|confirmation was lost|confirmed after a delay|connection was interrupted|sale was interrupted|may or may not have gone through/i
 
 /** Rule: a key does what its label promises, or an alert explains why not. */
 function keepsPromise(judged: Judged): string | undefined {

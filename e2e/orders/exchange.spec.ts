@@ -78,8 +78,8 @@ test(
     const orders = new OrdersPage(counter.page)
     await expect(orders.timeline).toContainText('Exchanged')
     await expect(orders.timeline).toContainText('€8.00 more')
-    await expect(orders.timeline).toContainText(/Gave back: .*Row S, seat \d+.*Got: .*Row P, seat/)
-    await expect(orders.act(/^Void/)).toContainText('Its tickets were exchanged.')
+    await expect(orders.timeline).toContainText(/Returned: .*Row S, seat \d+.*Received: .*Row P, seat/)
+    await expect(orders.act(/^Void/)).toContainText('These tickets have been exchanged.')
   },
 )
 
@@ -92,7 +92,7 @@ test('one ticket gets another seat for nothing: the page’s key, the seat, Ente
   await orders.open()
   await orders.openOrder(number)
   await orders.page
-    .getByRole('checkbox', { name: /^Choose / })
+    .getByRole('checkbox', { name: /^Select / })
     .last()
     .check()
   await orders.act(/^Exchange 1 ticket/).click()
@@ -122,7 +122,7 @@ test('B takes the best seats for all that come back, and a ticket too few is ask
     .click()
   await expect(exchange.strip).toContainText('1 of 2 chosen')
   await counter.page.keyboard.press('Enter')
-  await expect(counter.notice).toContainText('Only 1 of 2 new tickets is chosen.')
+  await expect(counter.notice).toContainText('Only 1 of 2 new tickets has been chosen.')
   await expect(counter.notice.getByRole('button', { name: /^Exchange 2 for 1/ })).toBeVisible()
   await counter.page.keyboard.press('Escape')
   await counter.page.keyboard.press('Escape')
@@ -166,7 +166,7 @@ test('the difference goes onto a gift card with a supervisor’s yes', inSoak, a
   await expect(counter.basket.getByRole('form', { name: 'Supervisor approval needed' })).toBeVisible()
   await counter.page.keyboard.type('4711')
   await counter.page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('€8.00 goes back on the gift card')
+  await expect(exchange.done(1)).toContainText('€8.00 is refunded to the gift card')
   expect((await storedOrder(till, number)).refunds).toMatchObject([
     { method: 'gift', reference: 'GIFTBACK', amountMinor: 8_00 },
   ])
@@ -180,7 +180,7 @@ test('left midway, nothing is changed and its seats are free', inSoak, async ({ 
   const { orders } = await beginExchange(counter, number)
   const seat = await take(counter, front)
   await expect(other.seat(seat)).toHaveAccessibleName(/Held/)
-  await counter.page.getByRole('button', { name: /^Leave/ }).click()
+  await counter.page.getByRole('button', { name: /^Cancel/ }).click()
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   await expect(other.seat(seat)).toHaveAccessibleName(/Zone C/)
   await expect(orders.timeline).not.toContainText('Exchanged')
@@ -240,7 +240,7 @@ test(
       await exchange.leaveTheMap()
       await press('5', 'F9', 'Enter')
       await expect(tender).toContainText('Key €3.00 into the card terminal')
-      await expect.soft(tender).toContainText('There is also €5.00 cash')
+      await expect.soft(tender).toContainText('Put the €5.00 cash in the drawer')
       await press('Alt+n')
       await expect(tender).toContainText('The card was not charged: €3.00 is still due')
       await expect(tender).toContainText('You have already taken €5.00 in cash.')
@@ -249,15 +249,15 @@ test(
     // The cash also outlasts the basket's last seat.
     await basket.getByRole('button', { name: /^Remove Row/ }).click()
     await expect(basket).toContainText('No new seat chosen yet')
-    await page.getByRole('button', { name: /^Leave/ }).click()
-    await expect(basket).toContainText(/Nothing was exchanged.*Give back €5\.00 in cash/)
+    await page.getByRole('button', { name: /^Cancel/ }).click()
+    await expect(basket).toContainText(/Nothing was exchanged.*Refund €5\.00 in cash/)
 
     await declineBesideCash()
     await expectAccessible(page)
     await press('1', 'F9', 'Enter')
     await expect(tender).toContainText('Key €2.00 into the card terminal')
     await press('Alt+n')
-    await expect(tender).toContainText('the €6.00 cash in your hand')
+    await expect(tender).toContainText('already taken €6.00 in cash')
     await press('1', '0', 'Enter')
     await expect(new ExchangePage(counter).done(1)).toContainText(/Change due.*€8\.00/)
     const order = await storedOrder(till, number)
@@ -283,7 +283,7 @@ test('a difference that goes back in two ways names each sum', inSoak, async ({ 
   await press('F2', 'Enter')
   await expect(exchange.done(1).getByRole('listitem')).toHaveText([
     'Refund €5.00 in cash',
-    '€25.00 goes back on the gift card',
+    '€25.00 is refunded to the gift card',
   ])
   await counter.page.close()
 })
@@ -310,16 +310,16 @@ test(
 
     // As after a power cut: only the cluster remembers.
     const again = await openCounter(till, 'manager')
-    await again.page.getByRole('button', { name: 'Answer' }).click()
+    await again.page.getByRole('button', { name: 'Resolve' }).click()
     const orders = new OrdersPage(again.page)
     await expect(orders.acts).toContainText('Not charged')
     await expectAccessible(again.page)
-    await orders.acts.getByText('Charged').click()
+    await orders.acts.getByText(/^Charged/).click()
     await orders.confirm.click()
     await expect(orders.timeline).toContainText('Card charged but exchange not completed: refund due')
     await orders.act('Pay the refund due').click()
     await orders.confirm.click()
-    await expect(orders.timeline).toContainText(/Paid back€\d/)
+    await expect(orders.timeline).toContainText(/Refund paid€\d/)
     const order = await storedOrder(till, number)
     expect(order).toMatchObject({ status: 'sold', payments: [{ method: 'cash' }, { status: 'refunded' }] })
   },
@@ -335,7 +335,7 @@ test('two customers change seats, and each order says so', inSoak, async ({ coun
   await manager.page.keyboard.press('Alt+s')
   await orders.acts.getByLabel('The other order').fill(another.number)
   await orders.acts.getByLabel('The other order').press('Enter')
-  await expect(orders.acts).toContainText(`Ticket of ${another.number}`)
+  await expect(orders.acts).toContainText(`Ticket in order ${another.number}`)
   await expectAccessible(manager.page)
   await orders.confirm.click()
   await expect(orders.acts.getByRole('status')).toContainText('swapped with')

@@ -34,7 +34,7 @@ test(
     await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 
     await page
-      .getByRole('checkbox', { name: /^Choose / })
+      .getByRole('checkbox', { name: /^Select / })
       .nth(1)
       .check()
     await orders.act(/^Refund/).click()
@@ -42,11 +42,11 @@ test(
     await orders.confirm.click()
 
     await expect(orders.acts.getByRole('status')).toContainText('Give the customer €16.00 from the drawer.')
-    await expect(page.getByText('Partly refunded')).toBeVisible()
+    await expect(page.getByText(/Partly refunded/)).toBeVisible()
     await expect(orders.timeline).toContainText('Refunded')
     await expect(orders.timeline).toContainText('Aoife Sexton at T01')
     await expect(orders.act(/^Void/)).toBeDisabled()
-    await expect(orders.act(/^Void/)).toContainText('Part of it was already given back.')
+    await expect(orders.act(/^Void/)).toContainText('This order has been partly refunded.')
     await expectAccessible(page)
     await page.close()
   },
@@ -62,9 +62,9 @@ test('a slip of the hand: a sale is void right after it was made, by keys alone'
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   await page.keyboard.press('Alt+v')
-  await expect(orders.confirm).toContainText('Void, €32.00 back')
+  await expect(orders.confirm).toContainText('Void and refund €32.00')
   await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText(`${number} is void`)
+  await expect(orders.acts.getByRole('status')).toContainText(`${number} voided`)
   await expect(orders.act(/^(Void|Refund)/)).toHaveCount(0)
   await page.keyboard.press('Escape')
   await expect(orders.list).toContainText('Void')
@@ -97,7 +97,7 @@ test('a reservation made at the counter is found by its name, collected in two p
   await keyboard.press('Enter')
   // The order is stored as paying before the card is charged: it survives a reload and keeps its places.
   await expect(counter.tender).toContainText('Key €12.00 into the card terminal')
-  await expect(counter.tender).toContainText('There is also €38.00 cash')
+  await expect(counter.tender).toContainText('Put the €38.00 cash in the drawer')
   await counter.page.reload()
   await expect(counter.tender).toContainText('Did the card terminal charge €12.00?')
   await counter.page.keyboard.press('Alt+y')
@@ -137,7 +137,9 @@ test(
     await there.act(/^Refund/).click()
     await there.acts.getByRole('button', { name: 'All 2 tickets' }).click()
     await there.confirm.click()
-    await expect(here.page.getByText(/^Refunded, by Aoife Sexton at T\d\d, a moment ago\.$/)).toBeVisible()
+    await expect(
+      here.page.getByText(/^Aoife Sexton has just updated this order at T\d\d: Refunded\.$/),
+    ).toBeVisible()
     await expect(here.act(/^Refund/)).toBeHidden()
     await page.close()
   },
@@ -170,7 +172,7 @@ test('a buyer is made at the counter while they stand there, and their order is 
   await expect(counter.basket.getByRole('form', { name: 'New customer' })).toBeVisible()
   await page.keyboard.type('maura.cotter@example.org', { delay: 50 })
   await page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('alert')).toContainText('Maura Cotter already has the e-mail address')
+  await expect(counter.basket.getByRole('alert')).toContainText('Maura Cotter already has the email address')
   await counter.basket.getByLabel('Email (optional)').fill('zoe@example.com')
   await expectAccessible(page)
   await page.keyboard.press('Enter')
@@ -218,7 +220,7 @@ test('the change of a collection replaces what an earlier undo gave back', async
   await press('Alt+t')
   await expect(orders.acts).toContainText('Exact cash')
   await press('5', '0', 'Enter')
-  await expect(orders.acts).toContainText('is paid')
+  await expect(orders.acts).toContainText(/T\d\d-\d{6} paid/)
   await page.getByRole('link', { name: 'Counter', exact: true }).first().click()
   await expect(lastSale).toContainText('€34.00')
 })

@@ -20,19 +20,19 @@ test('a deposit after a declined card shows its change, and its pick-up is not u
   await press('Alt+n', '5', '0', 'Enter')
   await expect(lastSale).toContainText(/Change due.*€30\.00 deposit.*Still to pay: €18\.00€20\.00/)
   await lastSale.getByRole('link').click()
-  await expect(timeline).toContainText('instead of a card that was not charged')
+  await expect(timeline).toContainText('replacing a card payment that failed')
 
   await press('Alt+t', 'Enter')
-  await expect(acts).toContainText('is paid')
+  await expect(acts).toContainText(/T\d\d-\d{6} paid/)
   await page.getByRole('link', { name: 'Counter', exact: true }).click()
   await expect(lastSale).toContainText('No change')
   await press('Control+z', 'Enter')
-  await expect(counter.notice).toContainText('is taken back on its order’s page')
+  await expect(counter.notice).toContainText('click the order number to open the order')
   await lastSale.getByRole('link').click()
   await expect(acts).toContainText('Void')
   await press('Alt+v')
   await expect(acts).toContainText(
-    /reservation does not come back.*deposit of €30\.00.*supervisor must approve/,
+    /reservation will not be restored.*deposit of €30\.00.*supervisor must approve/,
   )
 })
 
@@ -42,7 +42,7 @@ test('Enter neither releases nor voids a whole order of which a part is chosen',
   const { press } = countKeys(page)
   for (const { making, key, instead, done } of [
     { making: ['Control+Enter', ...'Garvey'], key: 'Alt+l', instead: 'Remove tickets', done: 'was released' },
-    { making: [], key: 'Alt+v', instead: 'Refund', done: 'is void' },
+    { making: [], key: 'Alt+v', instead: 'Refund', done: ' voided' },
   ]) {
     await counter.openEvent(event)
     await press('3', 'F1', ...making, 'Enter')
@@ -74,10 +74,10 @@ test('F9 refunds to the card, and a key that a form does not take says so and ho
     await press(key)
     await expect(acts).toContainText(`${key} does nothing in this form.`)
     await press('Enter')
-    await expect(acts).toContainText('may have been a slip')
+    await expect(acts).toContainText('in case you pressed it by accident')
   }
   await press('F9')
-  await expect(confirm).toContainText('Give back €16.00 on the card')
+  await expect(confirm).toContainText('Refund €16.00 by card')
 })
 
 test('a key right behind a digit is for the ticket that the digit has chosen', async ({ till }) => {

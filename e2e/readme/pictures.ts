@@ -38,7 +38,7 @@ async function takeAll(page: Page): Promise<void> {
     .getByText(/is now the leader/)
     .first()
     .waitFor()
-  await page.getByText(/^No answer since/).waitFor()
+  await page.getByText(/^Unreachable since/).waitFor()
   await take('cluster')
 }
 

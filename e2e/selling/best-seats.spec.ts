@@ -64,8 +64,8 @@ test(
     const panel = page.getByRole('dialog', { name: 'Best available' })
     const offers = panel.getByRole('listitem')
     await expect(offers).toHaveCount(3)
-    await panel.getByRole('button', { name: 'Seats together: one more' }).click()
-    await expect(offers.first()).toContainText('the best')
+    await panel.getByRole('button', { name: 'Seats together: add one' }).click()
+    await expect(offers.first().getByText('best', { exact: true })).toBeVisible()
     await expect(offers.first()).toContainText('All side by side')
     await expectAccessible(page)
     const words = (await offers.nth(1).textContent()) ?? ''

@@ -39,10 +39,10 @@ test(
     const { page } = counter
     await counter.eventRow('Night Freight').tap()
     await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
-    const more = page.getByRole('button', { name: 'Adult: one more' })
+    const more = page.getByRole('button', { name: 'Adult: add one' })
     for (let n = 0; n < 2; n++) await more.tap()
     await page.getByRole('group', { name: 'Adult' }).getByText('Adult').tap()
-    await page.getByRole('button', { name: 'Adult: one fewer' }).tap()
+    await page.getByRole('button', { name: 'Adult: remove one' }).tap()
     await expect(counter.tender.getByRole('status', { name: 'Total' })).toHaveText('€32.00')
     for (const button of await counter.tender.getByRole('button').all()) {
       const box = await button.boundingBox()

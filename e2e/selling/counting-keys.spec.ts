@@ -63,8 +63,8 @@ test.describe('standing places, by keys alone', () => {
     await expect(counter.page.getByLabel('Cash received')).toHaveValue('50')
     await press(counter, 'Escape', 'Escape')
     for (const [count, says] of [
-      ['0', '0 is no number of tickets'],
-      ['1000', 'at most 100 tickets'],
+      ['0', 'the quantity was 0'],
+      ['1000', 'up to 100 tickets'],
     ] as const) {
       await press(counter, ...count, 'F1')
       await expect(counter.notice).toContainText(says)

@@ -48,7 +48,7 @@ test(
       ['Alt+i', 'Name or company'],
       ['Alt+v', 'Voucher or discount code'],
       ['Alt+p', 'Reason'],
-      ['Control+ArrowDown', 'For whom'],
+      ['Control+ArrowDown', 'Customer name'],
     ] as const)
       await test.step(`${key} opens its form`, async () => {
         await page.keyboard.press('F1')
@@ -89,7 +89,7 @@ test(
         'Control+ArrowDown',
       )
       await page.keyboard.type('Oona')
-      await expect(page.getByLabel('For whom')).toHaveValue('Oona')
+      await expect(page.getByLabel('Customer name')).toHaveValue('Oona')
       await counter.orderNumber(first)
       await expect(basket.getByText(/· Zone B$/)).toHaveCount(2)
       await page.keyboard.press('Escape')
@@ -123,7 +123,7 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
   for (const key of ['F1', 'Alt+i']) await page.keyboard.press(key)
   // A longer name at this speed would be taken for a scan.
   await page.keyboard.type('zimm')
-  await expect(counter.notice).toContainText('Keys pressed since then did nothing')
+  await expect(counter.notice).toContainText('Any keys you pressed in the meantime were ignored')
   await expect(counter.tender.getByLabel('Name or company')).toBeHidden()
   await expect(counter.basket).toContainText('The basket is empty')
 })
@@ -148,7 +148,9 @@ test(
 
     await scan(page, 'T99-000001')
     await page.keyboard.press('Enter')
-    await expect(counter.notice).toContainText(/is not known here.*Keys pressed since then did nothing/)
+    await expect(counter.notice).toContainText(
+      /was not recognised.*Any keys you pressed in the meantime were ignored/,
+    )
     await expect(lastSale).toContainText(number)
 
     await scan(page, number)

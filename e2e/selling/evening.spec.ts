@@ -42,7 +42,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   })
   await task('undo a wrong sale', 2, async () => {
     await press('Control+z', 'Enter')
-    await expect(basket).toContainText(/was undone.*Give back €32.00 cash/)
+    await expect(basket).toContainText(/was undone.*Refund €32.00 cash/)
   })
   await press('F1')
   await task('a card is declined and tried again', 4, async () => {
@@ -65,7 +65,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   await expect(lastSale).toContainText('paid €64')
   await task('refund one of four with a supervisor’s PIN', 10, async () => {
     await click(lastSale.getByRole('link'))
-    await click(page.getByRole('checkbox', { name: /^Choose Floor/ }).first())
+    await click(page.getByRole('checkbox', { name: /^Select Floor/ }).first())
     await press('Alt+r')
     await expect(page.getByLabel('PIN', { exact: true })).toBeFocused()
     await press(...'4711', 'Enter')
@@ -102,18 +102,18 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   })
   await task('pick it up by two letters of the surname, exact cash', 6, async () => {
     await press(...'zi', 'Enter', 'Alt+t', 'Enter')
-    await expect(orders.acts).toContainText('is paid')
+    await expect(orders.acts).toContainText(/T\d\d-\d{6} paid/)
   })
   await toCounter()
   await task('print tickets again', 4, async () => {
     await click(lastSale.getByRole('link'))
     await press('Alt+p', 'Enter')
-    await expect(orders.timeline).toContainText(/printed again/i)
+    await expect(orders.timeline).toContainText(/reprinted/i)
   })
   await toCounter()
   await task('a wheelchair user and a carer', 4, async () => {
     await press('Alt+w')
-    await expect(counter.notice).toContainText('has no wheelchair place left')
+    await expect(counter.notice).toContainText('has no wheelchair spaces left')
     await press('Alt+j')
     await expect(basket).toContainText('Wheelchair space')
     await press('F7')

@@ -129,7 +129,7 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     const offers = counter.page.getByRole('alert', { name: 'Notice' }).getByRole('button', { name: / left/ })
     const [name = ''] = (await offers.nth(1).textContent())?.split(' · ') ?? []
     await press('Alt+j')
-    await expect(counter.basket.getByText(`Wheelchair place · `)).toContainText(name)
+    await expect(counter.basket.getByText(`Wheelchair space · `)).toContainText(name)
     await press('Escape')
     await press('F1', 'F1')
     // The key also answers the question whether digits are a count or cash.
@@ -195,9 +195,9 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
   },
   async keys({ counter, press }) {
     await press('?')
-    await expect(counter.page.getByRole('region', { name: 'Keys' })).toBeVisible()
+    await expect(counter.page.getByRole('region', { name: 'Keyboard shortcuts' })).toBeVisible()
     await press('?')
-    await expect(counter.page.getByRole('region', { name: 'Keys' })).toBeHidden()
+    await expect(counter.page.getByRole('region', { name: 'Keyboard shortcuts' })).toBeHidden()
   },
   async palette({ counter, press }) {
     await press('Control+k')

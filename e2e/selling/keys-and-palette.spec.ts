@@ -5,7 +5,7 @@ import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Search' })
-const sheet = (page: Page) => page.getByRole('region', { name: 'Keys' })
+const sheet = (page: Page) => page.getByRole('region', { name: 'Keyboard shortcuts' })
 
 test('? lists the keys beside a sale that goes on, and ? or Escape puts the list away', async ({
   counter,

@@ -89,7 +89,7 @@ test(
       await expect(field).toBeFocused()
       await scan(page, '4006381333931', german)
       await expect(page.getByRole('alert')).toContainText(
-        'No gift card or voucher here has the code 4006381333931',
+        'There is no gift card or voucher with the code 4006381333931',
       )
       await expect(field).toHaveValue('')
       await scan(page, 'LAZY2468', german)
@@ -117,13 +117,17 @@ test('a scan that opens nothing types nothing and sells nothing, in a sale and i
   // A scan adds no digits to a typed count or to typed cash.
   await page.keyboard.press('2')
   await scan(page, '9781234567873')
-  await expect(page.getByRole('alert')).toContainText('9781234567873 looks like the barcode of a product')
+  await expect(page.getByRole('alert')).toContainText(
+    '9781234567873 was not recognised and looks like a product barcode',
+  )
   await page.keyboard.press('F1')
   await counter.expectTotal('€32.00')
   await page.keyboard.press('Shift+F1')
   await page.keyboard.type('50')
   await scan(page, '9781234567897')
-  await expect(page.getByRole('alert')).toContainText('9781234567897 looks like the barcode of a product')
+  await expect(page.getByRole('alert')).toContainText(
+    '9781234567897 was not recognised and looks like a product barcode',
+  )
   await expect(counter.lastSale).toBeHidden()
   await counter.expectTotal('€16.00')
 
@@ -131,11 +135,13 @@ test('a scan that opens nothing types nothing and sells nothing, in a sale and i
   await search.focus()
   await page.keyboard.type('night')
   await scan(page, '9781234567880')
-  await expect(page.getByRole('alert')).toContainText('9781234567880 looks like the barcode of a product')
+  await expect(page.getByRole('alert')).toContainText(
+    '9781234567880 was not recognised and looks like a product barcode',
+  )
   await scan(page, 'T01-0', { computer: 'greek', end: '\t' })
-  await expect(page.getByRole('alert')).toContainText('only a part of it arrived')
+  await expect(page.getByRole('alert')).toContainText('was only partly read')
   await scan(page, 'T01-000001\rT01-000002')
-  await expect(page.getByRole('alert')).toContainText('Several codes arrived at once')
+  await expect(page.getByRole('alert')).toContainText('Several codes were scanned at once')
   await expect(search).toHaveValue('night')
   await expect(search).toBeFocused()
 

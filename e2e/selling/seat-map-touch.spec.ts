@@ -119,7 +119,7 @@ test.describe('with fingers alone, on the seat map', byTouch(), () => {
     const targets = [
       ...(await page.getByRole('group', { name: 'Price zones' }).getByRole('button').all()),
       ...(await page.getByRole('list', { name: 'Legend' }).getByRole('button').all()),
-      ...(await page.getByRole('button', { name: /^(Zoom|Whole house|Best seats|Legend)/ }).all()),
+      ...(await page.getByRole('button', { name: /^(Zoom|Whole plan|Best available|Legend)/ }).all()),
     ]
     expect(targets.length).toBeGreaterThan(10)
     for (const target of targets)

@@ -38,11 +38,11 @@ test(
     await expect(counter.seat('4')).toHaveAccessibleName(/Held/)
 
     await frame(counter, '3', '5')
-    await expect(counter.page.getByText('2 seats · 1 not free')).toBeVisible()
+    await expect(counter.page.getByText('2 seats · 1 unavailable')).toBeVisible()
     await letGo(counter)
     await expect(counter.basket).toContainText('Row S, seat 3')
     await expect(counter.basket).toContainText('Row S, seat 5')
-    await expect(counter.notice).toContainText('Not free: row S, 4')
+    await expect(counter.notice).toContainText('Unavailable: row S, 4')
     await expect(second.seat('3')).toHaveAccessibleName(/Held/)
 
     await counter.empty()

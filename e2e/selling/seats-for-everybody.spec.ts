@@ -11,7 +11,7 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   await counter.openEvent(concert)
   await page.keyboard.press('Alt+w')
   const notice = page.getByRole('alert', { name: 'Notice' })
-  await expect(notice).toContainText('has no wheelchair place left')
+  await expect(notice).toContainText('has no wheelchair spaces left')
   const offers = notice.getByRole('button', { name: / left/ })
   await expect(offers).toHaveCount(2)
 
@@ -19,10 +19,10 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   await page.keyboard.press('F1')
   await page.keyboard.press('F7')
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
-  await expect(notice).toContainText('These are ordinary seats')
+  await expect(notice).toContainText('These are standard seats')
 
   await page.keyboard.press('Alt+j')
-  await expect(basket.getByText(/^Wheelchair place · /)).toHaveCount(1)
+  await expect(basket.getByText(/^Wheelchair space · /)).toHaveCount(1)
   await expect(basket.getByText(/^Companion seat · /)).toHaveCount(1)
   await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   await counter.empty()

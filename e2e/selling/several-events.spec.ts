@@ -29,5 +29,5 @@ test('row 36: a concert and two standing tickets of another night are one basket
   await orders.openOrder(number)
   const main = page.getByRole('main')
   for (const name of ['The Salt Road', 'Night Freight']) await expect(main).toContainText(name)
-  await expect(page.getByRole('checkbox', { name: /^Choose / })).toHaveCount(4)
+  await expect(page.getByRole('checkbox', { name: /^Select / })).toHaveCount(4)
 })

@@ -68,14 +68,14 @@ test('ten thousand characters in any field are refused in words or cut off, and 
     await counter.search(much)
     await expect(page.getByText(/No event matches/)).toBeVisible()
     await expectNothingOver(counter)
-    await page.getByRole('button', { name: 'Clear the search' }).click()
+    await page.getByRole('button', { name: 'Clear search' }).click()
     await page.evaluate('document.activeElement?.blur()')
     await page.keyboard.press('F1')
   })
 
   await test.step('the palette', async () => {
     await page.keyboard.press('Control+k')
-    await page.getByRole('combobox', { name: /Find an event/ }).fill(much)
+    await page.getByRole('combobox', { name: /Search events, orders/ }).fill(much)
     await expect(page.getByRole('dialog', { name: 'Search' })).toContainText('Nothing matches')
     expect(await overRight(page)).toBe(0)
     await page.keyboard.press('Escape')
@@ -83,16 +83,16 @@ test('ten thousand characters in any field are refused in words or cut off, and 
 
   await test.step('a basket put aside', async () => {
     await page.keyboard.press('Control+ArrowDown')
-    await page.getByLabel('For whom').fill(much)
+    await page.getByLabel('Customer name').fill(much)
     await page.keyboard.press('Enter')
-    await expect(counter.basket.getByRole('alert')).toContainText('At most 80 characters')
+    await expect(counter.basket.getByRole('alert')).toContainText('Use up to 80 characters')
     await page.keyboard.press('Escape')
   })
 
   await test.step('a reservation', async () => {
     await page.keyboard.press('Control+Enter')
     await page.getByLabel('Name for collection').fill(much)
-    await expect(counter.tender).toContainText('At most 80 characters')
+    await expect(counter.tender).toContainText('Use up to 80 characters')
     await expectNothingOver(counter)
     await page.keyboard.press('Escape')
   })

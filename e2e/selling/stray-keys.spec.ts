@@ -65,11 +65,11 @@ test(
       await press(page, 'Enter')
       await expect.poll(() => counter.seatsHeld()).toEqual([seat])
       await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
-      await expect(search).toContainText('Not free:')
+      await expect(search).toContainText('Unavailable:')
       await press(page, 'Enter')
       await expect(counter.notice).toContainText('No seats were held.')
       await press(page, 'Shift', 'Enter')
-      await expect(counter.notice).toContainText(/may have been a slip.*Nothing was held/)
+      await expect(counter.notice).toContainText(/pressed it by accident.*No seats were held/)
       await counter.empty()
       await press(page, ...'tansey', 'Enter')
       await expect(page.getByRole('main')).toContainText('Mr Tansey')
@@ -86,7 +86,7 @@ test('digits that letters follow at once belong to the search, and are no cash',
   await typeInOneGo(page, '30 dec')
   await expect(search.getByRole('combobox')).toHaveValue('30 dec')
   await press(page, 'Escape')
-  await expect(tender).toContainText('Cash, exact€38.00')
+  await expect(tender).toContainText('Exact cash€38.00')
   await press(page, 'F10')
   await expect(tender.getByRole('textbox')).toBeFocused()
   await typeInOneGo(page, '12F')
@@ -125,8 +125,10 @@ test('the parts of a split outlast a voucher and a reload, and go back the way t
   await counter.lastSale.getByRole('link').click()
   await orders.act(/^Refund/).click()
   await orders.act(/^All 4/).click()
-  await orders.act(/^Give back €57.60 as it was paid/).click()
-  await expect(orders.acts).toContainText('Give back €32.60 from the drawer.€25.00 refunded on a gift card.')
+  await orders.act(/^Refund €57.60 by original method/).click()
+  await expect(orders.acts).toContainText(
+    'Give the customer €32.60 from the drawer.€25.00 refunded by gift card.',
+  )
 })
 
 test(
@@ -150,7 +152,7 @@ test(
     await expect(counter.lastSale).toContainText('Last sale, paid')
 
     await press(page, 'F1', ...'999999', 'Enter', 'Enter')
-    await expect(tender).toContainText('That makes €999,983.00 in change.')
+    await expect(tender).toContainText('The change would be €999,983.00.')
     await counter.expectTotal('€16.00')
     await press(page, 'Escape', 'Escape', 'Alt+s')
     await page.getByLabel('Float').fill('20')
@@ -160,7 +162,7 @@ test(
     await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
     await counter.empty()
 
-    await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+    await page.getByRole('link', { name: 'Cash drawer', exact: true }).click()
     await page.getByRole('button', { name: /^Cash out/ }).click()
     await page.getByLabel('Amount').fill('45')
     await page.getByLabel('Reason').fill('milk')
@@ -180,7 +182,7 @@ test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ 
   await press(page, 'F1', 'Alt+v')
   await page.getByLabel('Voucher or discount code').fill('WEIGH10')
   await pressTwice(page, 'Enter')
-  await expect(counter.notice).toContainText('may have been a slip')
+  await expect(counter.notice).toContainText('in case you pressed it by accident')
   await counter.expectTotal('€14.40')
 
   await press(page, 'Alt+q')
@@ -202,7 +204,7 @@ test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ 
     await press(page, ...keys)
     await expect(tender).toContainText('Finish this payment first.')
     await press(page, 'Enter')
-    await expect(tender).toContainText('may have been a slip')
+    await expect(tender).toContainText('in case you pressed it by accident')
   }
   await expect(lastSale).toBeHidden()
 })
@@ -250,11 +252,11 @@ test('digits and questions are not lost to a form that is open', inSoak, async (
   await counter.expectTotal('€48.00')
   await press(page, '1', '0', '0', 'F1', 'Alt+a')
   await expect(notice).toContainText('100 × Adult?')
-  await expect(notice).toContainText('Answer this first.')
+  await expect(notice).toContainText('Answer this question first.')
 
   await counter.empty()
   await press(page, 'Escape', 'Control+ArrowUp', 'F1')
-  await expect(tender.getByRole('button', { name: /^Cash, exact/ })).toBeVisible()
+  await expect(tender.getByRole('button', { name: /^Exact cash/ })).toBeVisible()
 })
 
 test('nothing that was typed or chosen for one thing counts for the next', inSoak, async ({ startTill }) => {
@@ -278,7 +280,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await page.waitForTimeout(1_100)
     await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 150 })
     await press(page, 'Enter')
-    await expect(tender).toContainText('Cash, exact€38.00')
+    await expect(tender).toContainText('Exact cash€38.00')
   })
 
   await test.step('a sum that is taken back is gone, also after a declined card', async () => {
@@ -287,7 +289,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await press(page, 'Alt+n')
     await page.keyboard.type('10000', { delay: 150 })
     await press(page, 'Enter')
-    await expect(tender).toContainText('in change.')
+    await expect(tender).toContainText('The change would be')
     await press(page, 'Escape', '4', '0', 'Enter')
     await expect(lastSale).toContainText('€2.00')
     const number = await counter.orderNumber()
@@ -319,7 +321,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await press(page, 'Alt+a')
     await acts.getByRole('textbox').first().fill('50')
     await press(page, 'Enter')
-    await acts.getByRole('button', { name: /^Cash, exact/ }).click()
+    await acts.getByRole('button', { name: /^Exact cash/ }).click()
     await expect(acts).toContainText('Remove tickets')
     await expect(acts).not.toContainText('Extend')
     await press(page, '1', '2', 'Alt+h')
@@ -329,9 +331,9 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await press(page, 'Escape', 'Alt+a')
     await acts.getByRole('textbox').first().fill('10')
     await press(page, 'Enter')
-    await acts.getByRole('button', { name: /^Cash, exact/ }).click()
+    await acts.getByRole('button', { name: /^Exact cash/ }).click()
     await expect(acts.getByRole('button', { name: /^Collect some now/ })).toBeDisabled()
     await press(page, '1', 'Alt+h')
-    await expect(acts.getByRole('alert')).toContainText('The deposit is more than any part costs.')
+    await expect(acts.getByRole('alert')).toContainText('The deposit is too large to split the order.')
   })
 })

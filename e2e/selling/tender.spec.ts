@@ -47,7 +47,7 @@ test('a card that is declined is paid in cash instead, and the places never left
 
 for (const { handed, keys, says, change } of [
   { handed: '50', keys: [], says: /Cash instead.*€18\.00/, change: '€18.00' },
-  { handed: '25', keys: ['2', '0'], says: /Take €7\.00 more.*€13\.00/, change: '€13.00' },
+  { handed: '25', keys: ['2', '0'], says: /Take another €7\.00.*€13\.00/, change: '€13.00' },
   { handed: '40', keys: ['F10', 'Enter'], says: /Sell.*€8\.00/, change: '€8.00' },
 ])
   test(`the change from €${handed} in hand pays for a declined card`, async ({ counter }) => {
@@ -82,8 +82,8 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
   const before = await counter.placesLeft()
   await unanswered()
   await page.getByRole('button', { name: /^No, not charged/ }).click()
-  await page.getByRole('button', { name: /^Release the places/ }).click()
-  await expect(counter.notice).toContainText('was released: nothing was charged')
+  await page.getByRole('button', { name: /^Release seats/ }).click()
+  await expect(counter.notice).toContainText('was released. Nothing was charged')
   await expect.poll(() => counter.placesLeft()).toBe(before)
   await expect(counter.lastSale).toContainText(sold)
 
@@ -114,7 +114,7 @@ test(
     await expect(wasIt(again, '€8.00')).toBeVisible()
     await again.page.getByRole('button', { name: 'Ask me later' }).click()
     const open = again.page.getByRole('region', { name: 'A card payment is pending' })
-    await open.getByRole('button', { name: 'Answer' }).click()
+    await open.getByRole('button', { name: 'Resolve' }).click()
     await again.page.getByRole('button', { name: /^Yes, charged/ }).click()
     await expect(again.lastSale).toContainText('Last sale, paid')
     await expect(open).toBeHidden()
@@ -124,8 +124,8 @@ test(
 test('with the mouse alone: split into cash and card, a part taken back before', async ({ counter }) => {
   await counter.openEvent(event)
   const { page, tender } = counter
-  await page.getByRole('button', { name: 'Adult: one more' }).click()
-  await page.getByRole('button', { name: 'Adult: one more' }).click()
+  await page.getByRole('button', { name: 'Adult: add one' }).click()
+  await page.getByRole('button', { name: 'Adult: add one' }).click()
   await tender.getByRole('button', { name: /^Split/ }).click()
   await page.getByLabel('Payment amount').fill('12')
   await tender.getByRole('button', { name: /^Cash/ }).click()
@@ -154,7 +154,7 @@ test(
     await page.keyboard.type('16')
     for (const key of ['F9', 'F9', 'Enter']) await page.keyboard.press(key)
     const cards = tender.getByRole('list', { name: 'Cards for this sale' })
-    await expect(cards).toContainText('€16.00in progress€16.00comes next')
+    await expect(cards).toContainText('€16.00in progress€16.00next')
     await page.keyboard.press('Enter')
     await expect(cards).toContainText('€16.00charged€16.00in progress')
     // After a reload the till asks only about the open card; the other card stays paid.
@@ -240,9 +240,9 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   await expect(counter.basket.getByRole('timer')).toBeVisible()
   await keyboard.press('Control+Enter')
   await keyboard.press('Enter')
-  await expect(counter.tender).toContainText('Say who will collect it')
+  await expect(counter.tender).toContainText('Enter the name of the person collecting')
   await counter.page.getByLabel('Name for collection').fill('x'.repeat(200))
-  await expect(counter.tender).toContainText('At most 80 characters')
+  await expect(counter.tender).toContainText('Use up to 80 characters')
   await counter.page.getByLabel('Name for collection').fill('Ms Adeyemi')
   await keyboard.press('Enter')
   await expect(counter.lastSale).toContainText('Reserved until')
@@ -251,7 +251,7 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   await keyboard.press('F1')
   await expect(counter.basket.getByRole('timer')).toBeVisible()
   await keyboard.press('Alt+i')
-  await expect(counter.tender).toContainText('counts as money received only once it is paid')
+  await expect(counter.tender).toContainText('only counts as received once the invoice is paid')
   // A second press must not close the form, or Enter would sell for cash.
   await keyboard.press('Alt+i')
   await keyboard.press('Enter')
@@ -270,7 +270,7 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   await expect(counter.lastSale).toContainText(/Invoice T\d\d-I\d{6}/)
   await keyboard.press('Control+z')
   await expect(
-    counter.page.getByText('an invoice or a deposit is taken back on its order’s page'),
+    counter.page.getByText('To undo a collection, invoice or deposit, click the order number'),
   ).toBeVisible()
 })
 
@@ -302,8 +302,8 @@ test('a simulated card terminal approves, declines and says nothing', inSoak, as
   await page.keyboard.press('F9')
   await expect(page.getByText('Waiting for a card payment of €16.00')).toBeVisible()
   await page.getByRole('button', { name: /^Declined/ }).click()
-  await page.getByRole('button', { name: /^Card again/ }).click()
-  await page.getByRole('button', { name: /^No answer/ }).click()
+  await page.getByRole('button', { name: /^Retry card/ }).click()
+  await page.getByRole('button', { name: /^No response/ }).click()
   await page.keyboard.press('Alt+n')
   await page.keyboard.press('F9')
   await page.getByRole('button', { name: /^Approve/ }).click()
@@ -356,7 +356,7 @@ test(
     await press('F1', 'F9')
     await expect(waiting).toBeVisible()
     await press('Escape')
-    await expect(counter.notice).toContainText('Answer this first')
+    await expect(counter.notice).toContainText('Answer this question first')
     await expect(waiting).toBeVisible()
 
     await press('Alt+n')

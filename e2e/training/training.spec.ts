@@ -36,7 +36,7 @@ test(
     await expect(exercises).toContainText('That was exact cash')
     expect(await counter.orderNumber()).toBe('T00-000001')
     for (const key of ['F1', '5', '0', 'Enter']) await keyboard.press(key)
-    await expect(exercises).toContainText('Right: Change')
+    await expect(exercises).toContainText('Correct: Giving change')
 
     const help = page.getByRole('dialog', { name: 'Help' })
     await keyboard.press('Control+k')
@@ -51,7 +51,7 @@ test(
 
     await page.reload()
     await expect(band).toBeVisible()
-    await expect(exercises.getByRole('button', { name: 'Change: done' })).toBeVisible()
+    await expect(exercises.getByRole('button', { name: 'Giving change: done' })).toBeVisible()
     await page.emulateMedia({ media: 'print' })
     await expect(page.getByText('TRAINING – NOT VALID')).toBeVisible()
     await page.emulateMedia({ media: 'screen' })

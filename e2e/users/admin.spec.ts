@@ -39,7 +39,7 @@ test('the keyspace can be read, without a hash in any answer', async ({ till }) 
   await page.getByRole('link', { name: 'Admin' }).click()
   await page.getByRole('link', { name: 'Keyspace' }).click()
   await page.getByLabel('Key prefix').fill('user:fe')
-  await page.getByRole('button', { name: 'Read', exact: false }).last().click()
+  await page.getByRole('button', { name: 'Run', exact: false }).last().click()
   await expect(page.getByText('user:fergal').first()).toBeVisible()
   await expect(page.getByText('$argon2id$')).toHaveCount(0)
   await page.close()
@@ -50,7 +50,7 @@ test('what was sold can be asked in SQL, which changes nothing', async ({ till }
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Admin' }).click()
   await page.getByRole('link', { name: 'Query sales' }).click()
-  const question = page.getByLabel('Query')
+  const question = page.getByRole('textbox', { name: 'Query' })
   // The first query starts building the reporting copy; queries are refused until the copy is ready.
   await expect(async () => {
     await question.press('Control+Enter')

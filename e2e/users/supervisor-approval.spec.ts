@@ -28,9 +28,9 @@ test('a cashier gives one of four tickets back with a supervisor’s PIN: six ke
   const { page } = counter
   const orders = await sellAndOpen(counter, 4)
   await page.keyboard.press('Alt+r')
-  await expect(orders.acts).toContainText('Which tickets?')
+  await expect(orders.acts).toContainText('Tick the tickets on the left')
   await page
-    .getByRole('checkbox', { name: /^Choose Floor/ })
+    .getByRole('checkbox', { name: /^Select Floor/ })
     .first()
     .click()
   await expect(orders.confirm).toContainText('Refund €16.00 in cash')

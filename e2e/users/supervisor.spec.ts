@@ -19,13 +19,13 @@ test(
     await page.keyboard.press('Alt+p')
 
     const form = page.getByRole('form', { name: 'Override price' })
-    await form.getByRole('button', { name: /Give free/ }).click()
+    await form.getByRole('button', { name: /Issue comp/ }).click()
     await expect(form.getByText('Enter a reason. It is saved with the order.')).toBeVisible()
     await form.getByLabel('Reason').fill('Press')
     await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
     await form.getByLabel('PIN').fill('0000')
     await page.keyboard.press('Enter')
-    await expect(form.getByRole('alert')).toContainText('The PIN is wrong. 4 more tries')
+    await expect(form.getByRole('alert')).toContainText('The PIN is incorrect. You have 4 more attempts')
     await counter.expectTotal('€76.00')
 
     await form.getByLabel('PIN').fill('4711')
@@ -59,11 +59,11 @@ test(
     await expect(orders.acts).toContainText('Enter four to eight digits.')
     await orders.acts.getByLabel('PIN').pressSequentially('1234', { delay: 100 })
     await page.keyboard.press('Enter')
-    await expect(orders.acts.getByRole('alert')).toContainText('4 more tries before it is locked')
+    await expect(orders.acts.getByRole('alert')).toContainText('4 more attempts before it is locked')
     await expectAccessible(page)
     await orders.acts.getByLabel('PIN').fill('4711')
     await page.keyboard.press('Enter')
-    await expect(orders.acts.getByRole('status')).toContainText('is void')
+    await expect(orders.acts.getByRole('status')).toContainText(' voided')
     await expect(orders.timeline).toContainText('Voided')
     await expect(orders.timeline).toContainText('approved by Aoife Sexton')
   },
@@ -89,10 +89,10 @@ test(
       await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
     }
     for (const [window, left] of [
-      [counter, '4 more tries'],
-      [other, '3 more tries'],
-      [counter, '2 more tries'],
-      [other, 'One more try'],
+      [counter, '4 more attempts'],
+      [other, '3 more attempts'],
+      [counter, '2 more attempts'],
+      [other, 'one more attempt'],
     ] as const)
       await expect(await give(window, '0000')).toContainText(left)
     await expect(await give(counter, '0000')).toContainText('Aoife Sexton’s PIN is locked')

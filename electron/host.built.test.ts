@@ -147,7 +147,7 @@ describe('the browser host', () => {
     const { port } = new URL(await firstLine)
     child.kill('SIGKILL')
     expect((await ended).stderr.split('\n')).toEqual([
-      expect.stringMatching(/^This computer has no display\. For the desktop window/),
+      expect.stringMatching(/^This computer has no display\. To open the desktop window/),
       expect.stringMatching(`ssh -L ${port}:127.0.0.1:${port}.*container`),
       '',
     ])
@@ -312,7 +312,7 @@ describe('a browser host that cannot start', () => {
     await writeFile(file, '')
     expect(await headless().ended).toEqual({
       code: 1,
-      stderr: `The data folder ${file} is not a folder: choose another one with --data-dir.\n`,
+      stderr: `${file} is not a folder. Choose another data folder with --data-dir.\n`,
     })
   })
 

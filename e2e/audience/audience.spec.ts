@@ -72,7 +72,7 @@ test(
     await window.choose('Today')
     await expect(cards).toHaveText([new RegExp(seated)])
     await page.getByLabel('Type of event').selectOption('')
-    await page.getByLabel('Place').selectOption('Cooperage')
+    await page.getByLabel('Location').selectOption('Cooperage')
     await expect(cards).toHaveText([new RegExp(standing)])
   },
 )
@@ -134,13 +134,17 @@ test(
     const { printer, device } = foyer
     const alert = window.page.getByRole('alert')
     await window.open(standing)
-    for (const ticket of [/more: Floor.*Adult/, /more: Floor.*Child/, /more: Gallery standing.*Adult/])
+    for (const ticket of [
+      /Add one: Floor.*Adult/,
+      /Add one: Floor.*Child/,
+      /Add one: Gallery standing.*Adult/,
+    ])
       await window.page.getByRole('button', { name: ticket }).press('Enter')
     await expect(window.basket).toContainText('3 tickets €45.00')
 
     await printer.become('out-of-paper')
     await window.touch('Pay')
-    await expect(alert).toContainText(/Nothing was charged.*For the staff: P1 at T01/)
+    await expect(alert).toContainText(/You have not been charged.*Staff reference: P1 at T01/)
     await printer.become('well')
     device.plan('declines')
     await window.button('Pay').press('Enter')
@@ -179,7 +183,7 @@ test(
     await window.touch('Collect')
     await window.send('With your code', { Code: code.toLowerCase() })
     await window.touch('Print tickets')
-    await expect(window.page.getByRole('alert')).toContainText('collected already')
+    await expect(window.page.getByRole('alert')).toContainText('already been collected')
 
     const field = window.page.getByRole('textbox', { name: 'Code' })
     await field.fill('T02')
@@ -219,10 +223,10 @@ test(
     await window.choose('Notifications')
     await expect(page.getByLabel('When to notify me')).toHaveValue('10')
     await window.choose('Profile')
-    await window.send('Profile', { Name: 'Zoë Ward', Telephone: '021 555 0100' })
+    await window.send('Profile', { Name: 'Zoë Ward', Phone: '021 555 0100' })
     await expect(window.heading).toHaveText('Zoë Ward')
     await window.choose('Your data')
-    await expect(page.getByText('The counter prints everything that we have stored')).toBeVisible()
+    await expect(page.getByText('For a printed copy of all the data we hold about you')).toBeVisible()
     await window.send('Delete your account', { Password: account.Password })
     await expect(page.getByRole('alert')).toContainText('Your account has been deleted.')
   },

@@ -55,14 +55,14 @@ test(
     phone.touches = 0
     await page.goto(link)
     await phone.touch('4 tickets')
-    await expect(phone.basket).toContainText('Once reserved, kept until')
+    await expect(phone.basket).toContainText('Reservation expiry:')
     await expect(phone.button('Your tickets')).toHaveAttribute('aria-expanded', 'false')
-    await expect(page.getByRole('img', { name: /^Seat map/ })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('img', { name: /^Seating plan/ })).toBeInViewport({ ratio: 1 })
     await page.reload()
     await expect(phone.basket).toContainText('4 tickets')
     network.isOn = false
     await network.cut()
-    await expect(alert).toContainText('cannot be reached')
+    await expect(alert).toContainText('cannot connect to the box office')
     network.isOn = true
     await expect(alert).toBeEmpty()
     network.losesAnswerWith = 'hasSlip'
@@ -82,7 +82,7 @@ test(
     expect(await phone.smallTargets()).toEqual([])
     network.isOn = false
     await network.cut()
-    await expect(alert).toContainText('cannot be reached')
+    await expect(alert).toContainText('cannot connect to the box office')
     await phone.touch('Next ticket')
     await expect(order).toContainText('Ticket 2 of 4')
 
@@ -92,7 +92,7 @@ test(
       .not.toEqual([])
     network.isOn = true
     await expect(order).toContainText(
-      /Cancelled.*€[\d.]+ is due back to you. Collect it at the counter.*The Salt Road/,
+      /Cancelled.*You are due a refund of €[\d.]+ Bring your order number to the counter to collect it.*The Salt Road/,
     )
     await expect(order).not.toContainText('code')
     await close()

@@ -18,7 +18,9 @@ test(
 
     const till = await startTill({ dataDir: before.dataDir, isAttended: true })
     const page = await till.openWindow()
-    await expect(page.getByRole('heading', { name: 'The nodes on this computer will not start' })).toBeVisible({
+    await expect(
+      page.getByRole('heading', { name: 'The nodes on this computer will not start' }),
+    ).toBeVisible({
       timeout: 60_000,
     })
     await page.getByRole('button', { name: 'Choose a backup…' }).click()
@@ -62,14 +64,16 @@ test(
     await expect(page.getByText('There are no backups in this folder.')).toBeVisible()
     await page.getByLabel('Folder or file').fill(join(lost.dataDir, 'backups'))
     await page.keyboard.press('Enter')
-    await page.getByRole('button', { name: /^Choose the backup of/ }).click()
-    await expect(page.getByText('Nothing can be recovered from this computer')).toBeVisible({ timeout: 60_000 })
-    await expect(page.getByText('keep that one off: it brings nothing')).toBeVisible()
+    await page.getByRole('button', { name: /^Choose the backup from/ }).click()
+    await expect(page.getByText('Nothing can be recovered from this computer')).toBeVisible({
+      timeout: 60_000,
+    })
+    await expect(page.getByText('keep the old one switched off. Nothing will be recovered')).toBeVisible()
     await expect(page.getByText('Cooperage hatch')).toHaveCount(0)
     await page.getByLabel('Type “restore” to confirm').fill('restore')
     await page.getByRole('button', { name: 'Restore', exact: true }).click()
-    await expect(page.getByText(/^Not heard from yet/)).toBeVisible({ timeout: 90_000 })
-    await expect(page.getByText('The form “Last numbers on paper”')).toBeVisible()
+    await expect(page.getByText(/^Still waiting for/)).toBeVisible({ timeout: 90_000 })
+    await expect(page.getByText('the “Last printed numbers” form')).toBeVisible()
     await page.getByRole('button', { name: 'Show remaining tasks' }).click()
     await new SignInPage(page).signInAs('admin')
     await expect(page.getByText(/^Restored today/)).toBeVisible()
@@ -84,7 +88,7 @@ test(
       await orders.open()
       await orders.openOrder(known)
       await expect(page.getByText('This order may be incomplete')).toBeVisible()
-      await orders.act(/^Write a note/).click()
+      await orders.act(/^Add a note/).click()
       await expect(orders.acts.getByRole('form', { name: 'Last printed numbers' })).toBeVisible()
     })
 
@@ -95,7 +99,7 @@ test(
       for (const key of ['F1', 'F9']) await page.keyboard.press(key)
       const form = page.getByRole('form', { name: 'Last printed numbers' })
       await expect(form.getByLabel('Z report')).toBeFocused()
-      await expect(form).toContainText('Add the shifts started since')
+      await expect(form).toContainText('Include any shifts started since')
       await expect(form).not.toContainText('which tills to start')
       await page.keyboard.press('Escape')
       await expect(form).toBeHidden()
@@ -104,7 +108,7 @@ test(
       await form.getByLabel('Order').clear()
       await form.getByLabel('Order').press('3')
       await page.keyboard.press('Enter')
-      await expect(form).toContainText('Go on after Order 3?')
+      await expect(form).toContainText('Continue numbering after Order 3?')
       await page.keyboard.press('Alt+y')
       await expect(form).toBeHidden()
       await page.keyboard.press('Enter')
@@ -115,17 +119,17 @@ test(
       const firstNumber = await new CounterPage(page).orderNumber()
       await orders.open()
       await orders.search.fill(`${lostId}-099999`)
-      await expect(page.getByText('may be missing since the restore')).toBeVisible()
+      await expect(page.getByText('may have been lost in the restore')).toBeVisible()
       await page.keyboard.press('Control+k')
       const palette = page.getByRole('dialog')
       // The new till has skipped its own first numbers.
       await palette.getByRole('combobox').fill(firstNumber.replace(/4$/, '3'))
-      await expect(palette).toContainText('may be missing since the restore')
+      await expect(palette).toContainText('may have been lost in the restore')
       await page.keyboard.press('Escape')
     })
 
     await test.step('the count, the Z report and the day blame the backup', async () => {
-      await open('Drawer')
+      await open('Cash drawer')
       await page.getByRole('link', { name: /^Drawer 1/ }).click()
       await page.getByRole('button', { name: /^Count and close/ }).click()
       await page.getByLabel('€50', { exact: true }).fill('3')
@@ -140,11 +144,11 @@ test(
       await open('Reports')
       await open('The day')
       await expect(page.getByText('by figures that may be incomplete')).toBeVisible({ timeout: 60_000 })
-      await expect(page.getByText(/^The last orders, receipts and invoices of/)).toContainText(lostId)
+      await expect(page.getByText(/^The latest orders, receipts and invoices from/)).toContainText(lostId)
     })
 
     await test.step('the counter warns until an admin has entered what was lost', async () => {
-      const warning = page.getByText(/^Places sold at .* may look free/)
+      const warning = page.getByText(/^Seats sold at .* may show as available/)
       await open('Cluster')
       await open('Health')
       await expect(warning).toBeVisible()
@@ -154,7 +158,7 @@ test(
       for (const key of ['F1', 'Alt+g']) await page.keyboard.press(key)
       await page.getByRole('textbox', { name: /gift card/i }).fill('9U34-V6Q6-DJFF')
       await page.keyboard.press('Enter')
-      await expect(page.getByText('a restore may have lost the card')).toBeVisible()
+      await expect(page.getByText('the card may have been lost when a backup was restored')).toBeVisible()
       await open('Cluster')
       await page.getByRole('link', { name: 'Backups' }).first().click()
       await page.getByRole('button', { name: 'Mark as done' }).click()

@@ -21,8 +21,8 @@ test(
       await office.getByRole('link', { name: 'Cluster' }).click()
       await office.getByRole('link', { name: 'Backups' }).click()
       for (const [path, answer] of [
-        [burnt.dataDir, 'is on this computer’s own disk'],
-        [stick, 'Eject the stick'],
+        [burnt.dataDir, 'is on this computer’s internal disk'],
+        [stick, 'Eject the USB drive'],
       ] as const) {
         await office.getByLabel('USB drive path').fill(path)
         await office.keyboard.press('Enter')
@@ -30,7 +30,7 @@ test(
       }
       const key = await office.getByText(/^(\d{5}-){5}\d{5}$/).innerText()
       await office.getByRole('link', { name: 'Health' }).click()
-      await expect(office.getByText(/Last one for outside: today/)).toBeVisible()
+      await expect(office.getByText(/Last off-site backup: today/)).toBeVisible()
       await burnt.kill()
       const file = join(stick, readdirSync(stick).join())
       const whole = readFileSync(file)
@@ -40,9 +40,9 @@ test(
       await page.getByRole('button', { name: 'Restore a backup…' }).click()
       await page.getByLabel('Folder or file').fill(stick)
       await page.keyboard.press('Enter')
-      await page.getByRole('button', { name: /^Choose the backup of/ }).click()
+      await page.getByRole('button', { name: /^Choose the backup from/ }).click()
       for (const [typed, bytes, answer] of [
-        ['12345', whole, 'This key does not open'],
+        ['12345', whole, 'This key does not match'],
         [key, whole.subarray(0, 200_000), 'damaged'],
         [key.replaceAll('-', ' '), whole, 'Backup of “The Weighhouse”'],
       ] as const) {

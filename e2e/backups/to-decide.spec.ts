@@ -105,7 +105,7 @@ test(
     await test.step('the place, the missing order and the changed order', async () => {
       await counter.goToRow('Stalls centre, row H')
       await counter.clickSeat(String(second))
-      await expect(notice).toContainText('kept for T09-000001')
+      await expect(notice).toContainText('Locked for missing sale T09-000001')
       await expect(page.getByRole('button', { name: 'Release for sale' })).toBeHidden()
       const isMissing = page.getByText('Order T09-000001 has been missing since the restore or failover.')
       await scan(page, 'T09-000001')
@@ -125,30 +125,30 @@ test(
     const entry = (name: string) => page.getByRole('listitem', { name })
     const press = (of: string, name: string) => entry(of).getByRole('button', { name }).click()
     await expect(entry('T09-000001')).toContainText(
-      `Somebody else now has Row H, seat ${first}.Order ${number}`,
+      `Another customer now has Row H, seat ${first}.Order ${number}`,
     )
     await expect(page.getByRole('button', { name: 'Recover' })).toHaveCount(1)
     await expect(entry('Settlement 7')).toContainText(order.sellerName)
     await press('T09-000001', 'Discard…')
-    await expect(entry('T09-000001')).toContainText('This frees 1 place and gift card GIFT-25.')
+    await expect(entry('T09-000001')).toContainText('This will unlock 1 seat and gift card GIFT-25.')
     await expectAccessible(page)
     // Enter is the No.
     await page.keyboard.press('Enter')
     for (const name of ['T09-000001', 'Settlement 7']) {
       await press(name, 'Discard…')
-      await press(name, 'Yes, give it up')
+      await press(name, 'Yes, discard')
       await expect(entry(name)).toBeHidden()
     }
-    await expect(page.getByText('Give €30.00 back without entering a refund').first()).toBeVisible()
+    await expect(page.getByText('Return €30.00 to the customer. Do not enter a refund').first()).toBeVisible()
     await press(number, 'Recover')
     await expect(page.getByText('There are no conflicts to resolve.')).toBeVisible()
-    await page.getByText('3 changes are decided').click()
+    await page.getByText('3 changes resolved').click()
     await go(`Order ${number}`)
     await expect(page.getByText('Comes late')).toBeVisible()
     await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
 
     await test.step('a sale that was given up is still found, with what is owed', async () => {
-      const owed = page.getByText('Give €30.00 back without entering a refund')
+      const owed = page.getByText('Return €30.00 to the customer. Do not enter a refund')
       await go('Counter')
       await scan(page, 'T09-000001')
       await expect(page.getByText('Order T09-000001 was discarded after a restore.')).toBeVisible()

@@ -15,21 +15,21 @@ test(
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('admin')
     await page.getByRole('link', { name: 'Cluster' }).click()
-    await expect(page.getByText(/A test write was confirmed in/)).toBeVisible()
-    await expect(page.getByText(/^If T01.* stops, selling stops. Only it has the data/)).toBeVisible()
+    await expect(page.getByText(/A test write took/)).toBeVisible()
+    await expect(page.getByText(/^T01.* has the only copy of the data. Sales stop if it fails/)).toBeVisible()
     await expectAccessible(page)
 
     await page.getByRole('link', { name: 'Maintenance' }).click()
-    await page.getByRole('button', { name: 'Fail it now…' }).click()
+    await page.getByRole('button', { name: 'Start drill…' }).click()
     await page.getByRole('button', { name: 'Start drill' }).click()
     await page.getByRole('link', { name: 'Counter' }).click()
-    await page.getByRole('link', { name: /^node-\d does not answer\. You can keep selling\.$/ }).click()
-    await expect(page.getByRole('article').filter({ hasText: 'silent' })).toHaveCount(1)
+    await page.getByRole('link', { name: /^node-\d is unreachable\. You can keep selling\.$/ }).click()
+    await expect(page.getByRole('article').filter({ hasText: 'unreachable' })).toHaveCount(1)
     await expect(page.getByRole('heading', { name: 'Can we sell?' }).locator('..')).toContainText('Yes')
 
     await page.getByRole('link', { name: 'Maintenance' }).click()
     const over = page.getByRole('status').filter({ hasText: 'The drill is complete' })
-    await expect(over).toContainText(/The longest time without a confirmed write was [\d.]+.m?s\./, {
+    await expect(over).toContainText(/The longest pause in writes was [\d.]+.m?s\./, {
       timeout: 40_000,
     })
     await page.close()
@@ -57,7 +57,9 @@ test(
     await counter.empty()
     await expect(warning).toBeHidden()
     await page.getByRole('button', { name: 'Defragment', exact: true }).click()
-    await expect(page.getByRole('status').filter({ hasText: 'All nodes have been defragmented' })).toBeVisible()
+    await expect(
+      page.getByRole('status').filter({ hasText: 'All nodes have been defragmented' }),
+    ).toBeVisible()
     await page.close()
   },
 )
@@ -72,15 +74,15 @@ test(
     const page = await till.openWindow()
     await expect(page.getByText('Sales have stopped: the venue’s data cannot be reached')).toBeVisible()
     await new SignInPage(page).signInAs('admin')
-    await expect(page.getByText('Selling is stopped: only 1 of 3 nodes answers')).toBeVisible()
+    await expect(page.getByText('Sales have stopped: only 1 of 3 nodes is reachable')).toBeVisible()
     await page.getByRole('link', { name: 'Cluster' }).click()
     const answer = page.getByRole('heading', { name: 'Can we sell?' }).locator('..')
     await expect(answer).toContainText('No')
     await expectAccessible(page)
 
     const toDo = page.getByRole('region', { name: 'Action needed' })
-    await expect(toDo).toContainText(/node-\d and node-\d do not answer/)
-    await toDo.getByRole('button', { name: /^Start node-\d again$/ }).click()
+    await expect(toDo).toContainText(/node-\d and node-\d are unreachable/)
+    await toDo.getByRole('button', { name: /^Restart node-\d$/ }).click()
     await expect(answer).toContainText('Yes')
     // The restarted node has a new process.
     const left = (await nodePids(till.dataDir)).filter(pid => hanging.includes(pid))
@@ -98,8 +100,8 @@ test('a proof says in plain words that all is well, and names the place that is 
   const prove = page.getByRole('button', { name: 'Check now' })
   await prove.click()
   await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
-  await expect(page.getByText(/places are taken, each with one owner/)).toBeVisible()
-  await expect(page.getByText('1 till shows exactly what the cluster has')).toBeVisible()
+  await expect(page.getByText(/seats are allocated, with no double bookings/)).toBeVisible()
+  await expect(page.getByText('1 till is in sync with the cluster')).toBeVisible()
 
   const keys = connectTo(till.endpoints)
   const { kvs } = await keys.range('claim:', 'claim;', { limit: 200 })
@@ -108,7 +110,7 @@ test('a proof says in plain words that all is well, and names the place that is 
   const { key, value } = sold
   await keys.txn({ compare: [], success: [{ op: 'delete', key }] })
   await prove.click()
-  await expect(page.getByText('1 sold place is free for anybody to buy')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('1 sold seat is still on sale')).toBeVisible({ timeout: 60_000 })
   await expectAccessible(page)
   await keys.txn({ compare: [], success: [{ op: 'put', key, value }] })
   await page.getByRole('link', { name: key, exact: true }).click()
@@ -134,11 +136,13 @@ test('a manager asks whether the doors can open, and reads what to do first', as
   await keys.txn({ compare: [], success: [{ op: 'put', key: 'order:half', value: '{"v":1,"half' }] })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('manager')
-  await page.getByRole('button', { name: /Whether this house can sell/ }).click()
+  await page.getByRole('button', { name: /Sales status/ }).click()
   await page.getByRole('button', { name: 'Ready to open the doors?' }).click()
   const answer = page.getByRole('dialog', { name: 'Ready to open the doors?' })
-  await expect(answer.getByRole('listitem').filter({ hasText: '1 value cannot be read' })).toBeVisible()
-  await expect(answer).toContainText('An admin finds them under Admin → Unreadable values.')
+  await expect(
+    answer.getByRole('listitem').filter({ hasText: '1 stored value cannot be read' }),
+  ).toBeVisible()
+  await expect(answer).toContainText('An admin can see the details under Admin → Unreadable values.')
   await expectAccessible(page)
 
   await keys.txn({ compare: [], success: [{ op: 'delete', key: 'order:half' }] })

@@ -41,11 +41,11 @@ test(
     for (const counter of [fresh, other]) {
       const told = counter.basket.getByRole('alert', { name: 'Not sold: the till was interrupted' })
       await expect(told).toContainText('2 tickets · The Big Céilí')
-      await expect(told).toContainText('Give back €30.00')
+      await expect(told).toContainText('Return €30.00')
       await expect(counter.basket).toContainText('The basket is empty')
     }
     await expectAccessible(fresh.page)
-    await other.basket.getByRole('button', { name: 'Given back' }).click()
+    await other.basket.getByRole('button', { name: 'Money returned' }).click()
     for (const counter of [fresh, other]) await expect(counter.basket.getByRole('alert')).toBeHidden()
     await again.stop()
     await folder.remove()

@@ -43,9 +43,9 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\./)
 
   await test.step('nothing is sold, and the tender says why in its own place', async () => {
-    await expect(page.getByText(/Last updated \d+ s ago\. Places may have changed since/)).toBeVisible()
+    await expect(page.getByText(/Last updated \d+ s ago\. Availability may have changed/)).toBeVisible()
     await expect(counter.pay).toBeDisabled()
-    await expect(counter.pay).toContainText(/Selling is stopped\s*since \d\d:\d\d/)
+    await expect(counter.pay).toContainText(/Sales have stopped\s*since \d\d:\d\d/)
     for (const key of ['F1', 'Enter', 'F9', 'F10']) await page.keyboard.press(key)
     expect(await counter.seatsHeld()).toHaveLength(1)
     await counter.expectTotal('€38.00')
@@ -57,7 +57,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
     await counter.search('night')
     await expect(counter.eventRow(event)).toBeHidden()
     await expect(counter.eventRow('Night Freight')).toBeVisible()
-    await page.getByRole('button', { name: 'Clear the search' }).click()
+    await page.getByRole('button', { name: 'Clear search' }).click()
     await expectAccessible(page)
   })
 

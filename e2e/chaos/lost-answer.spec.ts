@@ -67,7 +67,7 @@ test(
 
     await expect(counter.page.getByRole('alert', { name: 'The last sale did not go through' })).toBeVisible()
     await expect(counter.page.getByRole('alert', { name: 'The last sale did not go through' })).toContainText(
-      'Give back €14.00',
+      'Return €14.00',
     )
     await expectAccessible(counter.page)
     expect(await ordersOf(line.keys, terminalId)).toEqual([])

@@ -45,7 +45,7 @@ test(
     const office = await main.openWindow()
     await new SignInPage(office).signInAs('admin')
     await open(office, 'Cluster')
-    await expect(office.getByText(/^All data is on one computer/)).toBeVisible()
+    await expect(office.getByText(/^All data is stored on/)).toBeVisible()
     await expect(office.getByText('Cooperage hatch')).toHaveCount(0)
     await open(office, 'Invite a computer')
     await office.getByRole('button', { name: 'Rename T01' }).click()
@@ -63,24 +63,26 @@ test(
     await open(page, 'Cluster')
     const officeTile = page.getByRole('listitem', { name: 'Office' })
     const story = (at: Page) => at.getByRole('region', { name: 'Events, newest first' })
-    const ownTile = page.getByRole('listitem').filter({ hasText: '· this one' })
+    const ownTile = page.getByRole('listitem').filter({ hasText: '· this computer' })
 
     await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
-      await expect(page.getByText(/^Office is the main computer/)).toBeVisible(patiently)
+      await expect(page.getByText(/^Office is the primary/)).toBeVisible(patiently)
       await expect(officeTile).toContainText('Leader')
       await page.getByRole('button', { name: 'Advanced' }).click()
-      await expect(page.locator('body')).not.toContainText('does not know its address')
+      await expect(page.locator('body')).not.toContainText('does not have its address')
       await ownTile.getByRole('button').click()
       await page.getByRole('button', { name: 'Run a failure drill' }).click()
       await expectAccessible(page)
-      await page.getByRole('button', { name: 'Stop it now' }).click()
-      await expect(page.getByText(/the longest pause in selling was/)).toBeVisible(patiently)
+      await page.getByRole('button', { name: 'Start drill' }).click()
+      await expect(page.getByText(/the longest pause in sales was/)).toBeVisible(patiently)
       await expect(ownTile).toContainText('In sync')
       await expect(page.getByRole('button', { name: /2 of 2 computers$/ })).toBeVisible()
       await open(office, 'Cluster')
       await open(office, 'Health')
-      await expect(story(office)).toContainText(/answers again.*Drill: the node of T.*joined the house/)
-      await expect(story(office)).toContainText('now keeps a copy')
+      await expect(story(office)).toContainText(
+        /is reachable again.*The node on T.* was stopped for a drill.*was added/,
+      )
+      await expect(story(office)).toContainText('is now the standby')
       await open(office, 'Counter')
     })
 
@@ -92,7 +94,7 @@ test(
       await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
       await expect(officeTile).toContainText('Unreachable')
       await expect(story(page)).toContainText('Office is unreachable')
-      await expect(page.locator('body')).not.toContainText(/is safe|UNAVAILABLE/)
+      await expect(page.locator('body')).not.toContainText(/(is|are) safe|UNAVAILABLE/)
     })
 
     await test.step('only a manager takes over', async () => {
@@ -104,13 +106,15 @@ test(
         await page.keyboard.press('Enter')
       }
       await unlock('nora', demoPassword.cashier)
-      await expect(page.getByText('This username and password do not match a manager or admin account.')).toBeVisible()
+      await expect(
+        page.getByText('This username and password do not match a manager or admin account.'),
+      ).toBeVisible()
       await unlock('aoife', demoPassword.manager)
       await page.getByRole('button', { name: 'Office is off – fail over' }).click()
       await expect(page.getByText(/^Switch on Office\./)).toHaveCount(0)
       await expect(ownTile).toContainText('Leader', patiently)
-      await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
-      await expect(story(page)).toContainText(/Aoife .* took over at T/)
+      await expect(page.getByText(/^A test write took/)).toBeVisible(patiently)
+      await expect(story(page)).toContainText(/Aoife .* started a failover to T/)
       await expect(page.getByRole('button', { name: /1 of 2 computers\./ })).toBeVisible()
     })
 
@@ -118,15 +122,15 @@ test(
       await officeTile.getByRole('button').click()
       await page.getByRole('button', { name: 'Report as stolen' }).click()
       await page.getByRole('button', { name: 'Revoke access' }).click()
-      await expect(page.getByText('Office is shut out.')).toBeVisible()
-      await expect(story(page)).toContainText('An admin shut Office out')
+      await expect(page.getByText('Access for Office has been revoked.')).toBeVisible()
+      await expect(story(page)).toContainText('An admin revoked access for Office')
       await expect(story(page)).not.toContainText(/(joined|left) the cluster/)
       await open(page, 'Tills and updates')
-      await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('shut out')
+      await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('access revoked')
     })
 
     await open(page, 'Backups')
-    await expect(page.getByText(/^T\d\d took over today/)).toBeVisible()
+    await expect(page.getByText(/^Failed over to T\d\d today/)).toBeVisible()
     expect(await sellOne(page)).not.toMatch(/^T01/)
 
     await test.step('the dead till’s customer pays for the same basket here', async () => {

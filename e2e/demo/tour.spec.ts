@@ -26,7 +26,7 @@ test(
     await test.step('a card lands on its screen, and one click changes the role', async () => {
       await page.getByRole('button', { name: /^Check the cluster.*Sign in as Fergal Dunne/ }).click(patiently)
       await expect(heading).toHaveText('Health')
-      await expect(page.getByText('Selling stops, because there is only one.')).toBeVisible()
+      await expect(page.getByText('Sales stop, because this is the only node.')).toBeVisible()
       await bar.getByRole('button', { name: 'Sell tickets' }).click()
       await expect(page.getByRole('banner')).toContainText('Nora Keane')
       await expect(page.getByRole('link', { name: 'Cluster' })).toBeHidden()

@@ -62,9 +62,9 @@ test(
     const [back] = await Promise.all([app.waitForEvent('window'), chooseInMenu(app, 'New window')])
     await new SignInPage(back).signInAs('cashier')
     await back.getByRole('button', { name: /Ctrl ↑/ }).click()
-    await expect(back.getByRole('button', { name: 'Recall the basket for From a closed window' })).toHaveCount(
-      2,
-    )
+    await expect(
+      back.getByRole('button', { name: 'Recall the basket for From a closed window' }),
+    ).toHaveCount(2)
     expect(await (await windowOf(app, back))(window => window.getBounds())).toEqual(place)
     await back.keyboard.press('Escape')
     const again = new CounterPage(back)
@@ -72,7 +72,7 @@ test(
     for (const key of ['F1', 'F9']) await back.keyboard.press(key)
     await expect(again.tender).toContainText('into the card terminal')
     await chooseInMenu(app, 'Quit')
-    await expect(back.getByRole('alertdialog')).toContainText('A card payment still waits for your answer')
+    await expect(back.getByRole('alertdialog')).toContainText('A card payment is still pending')
     await back.getByRole('button', { name: 'Keep it open' }).click()
     await expect(back.getByRole('alertdialog')).toBeHidden()
     await quit(back, 'Stop all tills')
@@ -139,7 +139,7 @@ test(
 
     await closeWindow(page)
     const reopened = app.waitForEvent('window')
-    await dialogs.answer(/^Closing this window stops every till\./, 'Cancel')
+    await dialogs.answer(/^Closing this window will stop all tills\./, 'Cancel')
     await expect((await reopened).getByText('Night Freight').first()).toBeVisible()
     await counter.stop()
     await inMain(app, ({ BrowserWindow }) => void setTimeout(() => BrowserWindow.getAllWindows()[0]?.close()))
@@ -164,7 +164,7 @@ test(
     await expect(notes).toBeHidden()
 
     await closeWindow(page)
-    await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
+    await dialogs.answer(/^You have unsaved changes\./, 'Cancel')
     await expect(notes).toHaveValue('Likes the aisle')
     await notes.fill('')
 
@@ -174,7 +174,7 @@ test(
     await page.keyboard.press('Alt+n')
     await page.getByLabel('Telephone', { exact: true }).pressSequentially('030', { delay: 120 })
     await closeWindow(page)
-    await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
+    await dialogs.answer(/^You have unsaved changes\./, 'Cancel')
     // Without a change there is no question.
     await page.getByLabel('Telephone', { exact: true }).fill('')
     await Promise.all([page.waitForEvent('close'), closeWindow(page)])
@@ -199,14 +199,14 @@ test(
     await name.fill('Boathouse')
     await page.keyboard.press('Enter')
     await page.locator('textarea').fill('A-C 1-7')
-    await expect(page.getByText('21 places. Nothing is wrong.')).toBeVisible()
+    await expect(page.getByText('Capacity 21. No problems found.')).toBeVisible()
     const plan = new URL(page.url()).hash
     line.proxy.stall()
     await page.keyboard.press('Control+Enter')
     await expect(page.getByText(/^(Saving…|Not saved)$/)).toBeVisible()
 
     await closeWindow(page)
-    await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
+    await dialogs.answer(/^You have unsaved changes\./, 'Cancel')
     expect(page.isClosed()).toBe(false)
     process.kill(first.pid, 'SIGTERM')
     // Without its cluster it takes seconds to end, and the next start has to wait for it.
@@ -220,7 +220,7 @@ test(
     expect(await exit).toBe(0)
     await later.evaluate(plan => location.assign(plan), plan)
     await expect(later.getByText('Your unsaved changes have been restored.')).toBeVisible()
-    await expect(later.getByText('21 places. Nothing is wrong.')).toBeVisible()
+    await expect(later.getByText('Capacity 21. No problems found.')).toBeVisible()
     await later.keyboard.press('Alt+t')
     await expect(later.locator('textarea')).toHaveValue('Stalls:\nA-C 1-7')
   },
@@ -254,7 +254,7 @@ test(
     for (const key of ['F1', 'F1', '3', '0', 'Enter']) await counter.page.keyboard.press(key)
     await expect.poll(() => readFile(join(own.dataDir, 'journal.ndjson'), 'utf8')).toContain('"t":"begin"')
     await kill(() => line.proxy.resume())
-    await expect.poll(shown).toMatch(/It was sold.*T\d\d-\d{6}/s)
+    await expect.poll(shown).toMatch(/Sale completed.*T\d\d-\d{6}/s)
 
     await kill()
     await expect.poll(shown).toContain('The Big Céilí')

@@ -113,7 +113,7 @@ test(
         'location.assign("app://box-office.example/")',
       ]) {
         await page.evaluate(`void ${leave}`)
-        await dialogs.answer(/^The box office opens no other addresses\..*\.example\/$/, 'OK')
+        await dialogs.answer(/^The box office cannot open external links\..*\.example\/$/, 'OK')
       }
       expect(await page.evaluate('location.origin')).toBe('app://box-office')
     })

@@ -95,11 +95,11 @@ test(
       await save.click()
       await dialogs.answer(/^Save /, join(folder, 'unplugged', 'maura.json'))
       await dialogs.answer(
-        /json was not saved\. Nothing can be written to .*unplugged\.$/,
+        /json was not saved\. Files cannot be saved in .*unplugged\.$/,
         'Choose another location…',
       )
       await dialogs.answer(/^Save /, join(folder, 'Μάουρα.json'))
-      await expect(page.getByText(`Μάουρα.json is saved in ${folder}.`)).toBeVisible()
+      await expect(page.getByText(`Μάουρα.json was saved in ${folder}.`)).toBeVisible()
       expect(await content('Μάουρα.json')()).toContain('Maura Cotter')
     })
 
@@ -109,7 +109,7 @@ test(
       await expect.poll(content('sales 24.12.csv')).toBe('%PDF-')
       await download('application/json', 'saved', 'person.json')
       await dialogs.answer(/^Save /, join(folder, 'Μάουρα'))
-      await dialogs.answer(/^Μάουρα\.json exists already\./, 'Cancel')
+      await dialogs.answer(/^Μάουρα\.json already exists\./, 'Cancel')
       await dialogs.answer(/^Save /)
       expect(await content('Μάουρα.json')()).toContain('Maura Cotter')
     })
@@ -118,7 +118,7 @@ test(
       await download('text/csv', 'saved', 'αναφορά.csv')
       await dialogs.answer(/files-\w+.αναφορά\.csv$/)
       await download('application/x-sh', 'saved', 'report.sh')
-      await dialogs.answer(/^report\.sh was not saved\. The box office saves only its own/, 'OK')
+      await dialogs.answer(/^report\.sh was not saved\. The box office can only save its own/, 'OK')
     })
 
     if (process.platform !== 'linux') return
@@ -132,13 +132,13 @@ test(
     await test.step('no program for documents or folders', async () => {
       await inMain(app, (_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
       await download('application/pdf', 'shown', 'tickets.pdf')
-      await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save…')
+      await dialogs.answer(/^tickets\.pdf could not be opened\. .* no PDF viewer/, 'Save…')
       await dialogs.answer(/tickets\.pdf$/)
-      await dialogs.answer(/only one original/, 'Save…')
+      await dialogs.answer(/only issued once as an original/, 'Save…')
       await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))
       await expect.poll(content('tickets.pdf')).toBe('%PDF-')
       await chooseInMenu(app, 'Open data folder')
-      await dialogs.answer(/no program that shows folders\. .*box-office-e2e-/, 'OK')
+      await dialogs.answer(/no file manager to open the folder with\. .*box-office-e2e-/, 'OK')
     })
   },
 )

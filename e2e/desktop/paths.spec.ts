@@ -57,7 +57,7 @@ test(
 
     await goTo(page, '/cluster/backups')
     await page.getByRole('button', { name: 'Restore a backup…' }).click()
-    const choices = page.getByRole('button', { name: /^Choose the backup of/ })
+    const choices = page.getByRole('button', { name: /^Choose the backup from/ })
     await expect(choices).toHaveCount(1)
     await pick('Folder or file', /^openDirectory .*Μάουρα/, await testFolder('empty-'))
     await expect(choices).toHaveCount(0)
@@ -101,7 +101,7 @@ test('a USB drive is listed while it is plugged in, and takes a backup', async (
   await listed.check()
   await expect(listed).toHaveAccessibleName(/ \d+(\.\d+)?\sMB free$/)
   await page.getByRole('button', { name: 'Save to USB drive' }).click()
-  await expect(page.getByText('Eject the stick')).toBeVisible({ timeout: 90_000 })
+  await expect(page.getByText('Eject the USB drive')).toBeVisible({ timeout: 90_000 })
   expect(readdirSync(drive.path)).toContainEqual(expect.stringMatching(/\.db\.age$/))
   drive.pullOut()
   await expect(listed).toBeHidden()

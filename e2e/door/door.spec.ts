@@ -86,7 +86,7 @@ test(
     const eventId = page.url().split('/').at(-1) ?? ''
     const [first, ...others] = (await partiesAt(till, eventId)).reverse()
     await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
-    await expect(page.getByText(/of \d+ came/)).toBeVisible()
+    await expect(page.getByText(/of \d+ arrived/)).toBeVisible()
     await page.getByPlaceholder('No check').last().fill('Proof?')
     await page.keyboard.press('F8')
     await expect
@@ -115,7 +115,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   const [first, second, ...others] = await partiesAt(till, eventId)
   const [code = '', companion = ''] = first?.codes ?? []
   await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
-  await expect(page.getByText(/^0 of \d+ came/)).toBeVisible()
+  await expect(page.getByText(/^0 of \d+ arrived/)).toBeVisible()
   await press('F8')
   await expect(page.getByRole('button', { name: 'Open the door' })).toBeFocused()
   await press('Enter')
@@ -140,10 +140,10 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await press('Enter')
   await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
   for (const key of ['9', '9', 'Enter']) await press(key)
-  await expect(page.getByText(`This party has only ${second?.codes.length} to let in.`)).toBeVisible()
+  await expect(page.getByText(`Only ${second?.codes.length} in this party can be let in.`)).toBeVisible()
   await press('1')
   await press('Enter')
-  await expect(page.getByText(/^2 of \d+ came/)).toBeVisible()
+  await expect(page.getByText(/^2 of \d+ arrived/)).toBeVisible()
 
   await timeScans(page, others, 'with the cluster')
 
@@ -169,7 +169,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await page.getByRole('button', { name: 'Close the door' }).click()
   await shows(phone, 'No connection')
   await page.goBack()
-  await expect(page.getByRole('row', { name: /In twice.*let in anyway · Nora / })).toBeVisible()
+  await expect(page.getByRole('row', { name: /Admitted twice.*let in anyway · Nora / })).toBeVisible()
 })
 
 test('Tonight chooses a card by its title, and keeps its day', async ({ counter: { page } }) => {

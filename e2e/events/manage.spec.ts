@@ -38,7 +38,7 @@ test(
     await counter.expectTotal('€27.50')
     await page.keyboard.press('Enter')
     expect(await counter.orderNumber()).not.toMatch(/^T01-/)
-    const sale = manage.page.getByRole('region', { name: 'Sale' })
+    const sale = manage.page.getByRole('region', { name: 'Sales', exact: true })
     await expect(sale.getByText('118', { exact: true })).toBeVisible()
 
     await test.step('a price that is changed is the price of the next ticket', async () => {
@@ -54,7 +54,9 @@ test(
     await test.step('an area is not made smaller than what is taken of it', async () => {
       await manage.page.getByLabel('Capacity of area 1').fill('1')
       await manage.save()
-      await expect(manage.page.getByText('The capacity cannot be lower than the 2 already in use.')).toBeVisible()
+      await expect(
+        manage.page.getByText('The capacity cannot be lower than the 2 already in use.'),
+      ).toBeVisible()
       await expect(manage.page.getByLabel('Capacity of area 1')).toBeFocused()
       await manage.changes.getByRole('button', { name: 'Discard' }).click()
       await expect(manage.page.getByLabel('Capacity of area 1')).toHaveValue('120')
@@ -63,7 +65,9 @@ test(
     await test.step('cancelling says before what follows from it', async () => {
       await sale.getByRole('button', { name: 'Cancel or postpone…' }).click()
       await manage.page.getByRole('button', { name: 'Cancel the performance…' }).click()
-      await expect(manage.page.getByText('2 tickets end, and €27.50 goes back')).toBeVisible()
+      await expect(
+        manage.page.getByText('2 tickets become invalid, and €27.50 must be refunded'),
+      ).toBeVisible()
       await manage.page.keyboard.press('Alt+y')
       await expect(manage.page.getByText('Cancelled. All tickets have been returned.')).toBeVisible()
     })
@@ -81,7 +85,7 @@ test(
     await expect(counter.basket.getByRole('timer')).toBeVisible()
 
     await manage.openEvent('The Salt Road')
-    const sale = manage.page.getByRole('region', { name: 'Sale' })
+    const sale = manage.page.getByRole('region', { name: 'Sales', exact: true })
     await sale.getByRole('button', { name: 'Close sales' }).click()
     await expect(sale.getByText('closed', { exact: true })).toBeVisible()
 
@@ -105,14 +109,16 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await manage.page.getByRole('textbox', { name: 'Percentage off' }).fill('150')
   await manage.page.getByLabel('Name', { exact: true }).fill('Friends of the house')
   await manage.page.getByRole('button', { name: 'Create voucher' }).click()
-  await expect(manage.page.getByText('Enter a percentage from 0.01 to 100, with up to two decimal places.')).toBeVisible()
+  await expect(
+    manage.page.getByText('Enter a percentage from 0.01 to 100, with up to two decimal places.'),
+  ).toBeVisible()
   await manage.page.getByRole('textbox', { name: 'Percentage off' }).fill('25')
   await manage.page.getByLabel('Number of uses').fill('1')
   await manage.open('Gift cards')
   await manage.open('Vouchers')
   await expect(manage.page.getByLabel('Name', { exact: true })).toHaveValue('Friends of the house')
   await manage.page.getByRole('button', { name: 'Create voucher' }).click()
-  await expect(manage.page.getByText(`${code} is saved, and every till knows it.`)).toBeVisible()
+  await expect(manage.page.getByText(`${code} has been saved and is available at every till.`)).toBeVisible()
 
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')
@@ -132,13 +138,13 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
 
 test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter, till }) => {
   const manage = await manager(till)
-  await manage.open('Money')
+  await manage.open('Tax and fees')
   const card = manage.page.getByRole('region', { name: 'Booking fee' })
-  await card.getByLabel('Charge a fee on every ticket').check()
+  await card.getByLabel('Charge a fee on every paid ticket').check()
   await card.getByLabel('Fee name').fill('Service')
   await card.getByLabel('Fee per ticket').fill('-1')
   await manage.changes.getByRole('button', { name: 'Save' }).click()
-  await expect(card.getByText('Type an amount above zero', { exact: false })).toBeVisible()
+  await expect(card.getByText('Enter an amount above zero', { exact: false })).toBeVisible()
   await card.getByLabel('Fee per ticket').fill('1.50')
   await manage.changes.getByRole('button', { name: 'Save' }).click()
   await expect(manage.changes.getByText('Saved.')).toBeVisible()
@@ -148,10 +154,10 @@ test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter
   await counter.expectTotal('€17.50')
   await counter.page.keyboard.press('Escape')
 
-  await card.getByLabel('Charge a fee on every ticket').uncheck()
+  await card.getByLabel('Charge a fee on every paid ticket').uncheck()
   await manage.changes.getByRole('button', { name: 'Save' }).click()
   await expect(manage.changes.getByText('Saved.')).toBeVisible()
-  await manage.open('House')
+  await manage.open('Venue')
   await expect(manage.page.getByRole('region', { name: 'Venue details' })).toContainText(
     'Only an admin can change these settings.',
   )
@@ -197,7 +203,7 @@ test('a postponed event takes its doors with it', async ({ till }) => {
   await manage.save()
   await expect(starts).toHaveAccessibleDescription('07:30 or 19:30? Add am or pm.')
   await starts.fill(inDays(61, '15:00'))
-  await expect(doors).toHaveAccessibleDescription('They open at 14:15')
+  await expect(doors).toHaveAccessibleDescription('Doors open at 14:15')
   await manage.changes.getByRole('button', { name: 'Discard' }).click()
   await end(page)
 })
@@ -213,7 +219,7 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
     openEvent: () => one.openEvent(name),
   }))) {
     await openEvent()
-    await page.getByText('Promoter, description, sales window, currency').click()
+    await page.getByText('Promoter, description, sales period, currency').click()
   }
   await second.page.getByLabel('Description').fill('By candle light')
   await second.page.getByLabel('Promoter', { exact: true }).fill('Second')
@@ -223,13 +229,13 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await expect(first.changes).toBeHidden()
   await first.page.goBack()
   await expect(first.changes).toContainText('unsaved changes')
-  await first.page.getByText('Promoter, description, sales window, currency').click()
+  await first.page.getByText('Promoter, description, sales period, currency').click()
   await first.save()
   await expect(first.changes.getByText('Saved.')).toBeVisible()
 
   await expect(second.changes.getByText('Someone else has just changed this event.')).toBeVisible()
   await second.save()
-  await expect(second.changes.getByRole('alert')).toContainText('Somebody else changed')
+  await expect(second.changes.getByRole('alert')).toContainText('Someone else changed')
   await second.changes.getByRole('button', { name: 'Discard' }).click()
   await expect(second.page.getByLabel('Promoter', { exact: true })).toHaveValue('First')
   await second.page.getByLabel('Description').fill('By candle light')

@@ -35,6 +35,6 @@ test('a coming date for a performance that is long over is refused at once, and 
   await expect(starts).toBeVisible()
   await page.clock.setSystemTime(Date.now() + 60 * 86_400_000)
   await starts.fill('2099-06-01 20:00')
-  await expect(page.getByText('This performance is long over.')).toBeVisible()
+  await expect(page.getByText('This performance is too far in the past to change its date.')).toBeVisible()
   await expect(tellThem).toBeHidden()
 })

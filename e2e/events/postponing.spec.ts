@@ -20,7 +20,7 @@ test(
     const rows = page.getByRole('list', { name: 'Tickets for the old date' }).getByRole('listitem')
     const [addressed, marked] = [rows.filter({ hasText: '@' }), rows.filter({ hasText: 'Notified by email' })]
     await expect(addressed.first()).toBeVisible()
-    await expect(page.getByText('The house has no mail server')).toBeVisible()
+    await expect(page.getByText('Email is not set up, so please')).toBeVisible()
     await expect(marked).toHaveCount(0)
 
     const office = await till.openWindow()
@@ -28,7 +28,7 @@ test(
     const settings = new SettingsPage(office)
     await settings.open('Email')
     const card = settings.card('Mail server')
-    await card.getByLabel('Server for sending').fill('127.0.0.1')
+    await card.getByLabel('Outgoing server').fill('127.0.0.1')
     await card.getByLabel('Port', { exact: true }).fill(String((server.address() as AddressInfo).port))
     await card.getByLabel('Sender address').fill('tickets@example.test')
     await settings.save()
@@ -36,7 +36,7 @@ test(
     await expect(marked.filter({ hasNotText: '@' })).toHaveCount(0)
     await page.getByRole('button', { name: 'Discard' }).click()
 
-    await page.getByRole('button', { name: 'Ticket holders' }).click()
+    await page.getByRole('button', { name: 'Ticket holders', exact: true }).click()
     const holders = page.getByRole('list', { name: 'Ticket holders' }).getByRole('listitem')
     await expect(holders.last()).toBeVisible()
     const lines = await holders.allInnerTexts()
@@ -61,7 +61,7 @@ test(
     await page.getByRole('button', { name: 'Postpone…' }).click()
     await page.getByLabel('New date and time').fill(inDays(30, '19:30'))
     await page.keyboard.press('Enter')
-    await expect(page.getByText('If it took place, do not postpone it')).toBeVisible()
+    await expect(page.getByText('If it went ahead, do not postpone it')).toBeVisible()
     await page.close()
   },
 )

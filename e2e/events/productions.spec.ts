@@ -26,7 +26,7 @@ test(
 
     await manage.fillNewEvent({ name: 'Hamlet', start: '6 Jan 2099 19:30', adult: '30', child: '10' })
     await field('Doors').fill('30')
-    await page.getByLabel('Several dates').check()
+    await page.getByLabel('Repeat on several dates').check()
     await field('Days and times').fill('Thu to Fri 19:30, Sat 14:30 and 19:30, not on the 9th')
     await field('Last day or number of dates').fill('4')
     await page.keyboard.press('Enter')
@@ -41,12 +41,12 @@ test(
       await page.keyboard.press('Enter')
       await page.keyboard.type('70')
       await manage.putOnSale()
-      await expect(manage.changes.getByRole('alert')).toContainText('it was not saved')
+      await expect(manage.changes.getByRole('alert')).toContainText('nothing was saved')
       await button('Enable new features…').click()
       await button('Enable now').click()
-      await expect(page.getByText('An admin must switch')).toBeHidden()
+      await expect(page.getByText('An admin must enable')).toBeHidden()
       await manage.putOnSale()
-      await expect(page.getByText('3 performances to come')).toBeVisible()
+      await expect(page.getByText('3 upcoming performances')).toBeVisible()
       await expect(manage.price('Family')).toHaveValue('70.00')
     })
 
@@ -57,7 +57,7 @@ test(
       await button('Sat 10 Jan 2099 19:30').click()
       await manage.save()
       await expect(manage.changes.getByText('Saved.')).toBeVisible()
-      const performances = page.getByRole('combobox', { name: 'performances to come' })
+      const performances = page.getByRole('combobox', { name: 'upcoming performances' })
       for (const [day, adult] of [
         ['Sat 10 Jan', '35.00'],
         ['Thu 15 Jan', '30.00'],
@@ -80,7 +80,7 @@ test(
       await expect(manage.changes).toContainText('Sat 10 Jan 2099 21:00: Hamlet II is in')
       await button('Skip this date').click()
       await manage.putOnSale()
-      await expect(page.getByText('4 performances to come')).toBeVisible()
+      await expect(page.getByText('4 upcoming performances')).toBeVisible()
       await manage.open('Events')
       await button('4 performances').click()
       await expect(page.getByRole('link', { name: 'Hamlet II' })).toHaveCount(5)
@@ -95,7 +95,7 @@ test(
       ).toBeVisible()
       await search.fill('hamlet ii')
       await page.getByRole('option', { name: 'All dates, prices and sales' }).click()
-      await expect(page.getByText('Adding up…')).toBeHidden()
+      await expect(page.getByText('Calculating…')).toBeHidden()
       await field('Sales open').fill('26 Dec 2099 10:00')
       await page.keyboard.press('Enter')
       await expect(page.getByText(/^Nothing was changed/)).toBeVisible()
@@ -130,7 +130,7 @@ test(
     })
 
     await test.step('a copy keeps the opening of the sale, and the distance of its close', async () => {
-      await page.getByRole('textbox', { name: /^Sale closes/ }).fill('10')
+      await page.getByRole('textbox', { name: /^Sales close/ }).fill('10')
       await page.keyboard.press('Enter')
       await expect(page.getByText('Saved for all tills.')).toBeVisible()
       const address = page.url()
@@ -162,20 +162,20 @@ test(
       await expect(field('First day')).toHaveValue(/Jan 2099/)
       await field('First day').fill('1 Jun 2099')
       await field('Last day or number of dates').fill('2')
-      await page.getByLabel('Add them to the production of this name').uncheck()
+      await page.getByLabel('Add these dates to the existing production').uncheck()
       await manage.putOnSale()
-      await expect(page.getByText('2 performances to come')).toBeVisible()
+      await expect(page.getByText('2 upcoming performances')).toBeVisible()
       await manage.fillNewEvent({ name: 'Hamlet II', start: '9 Jun 2099 8pm', adult: '30', child: '10' })
       await manage.putOnSale()
       await expect(button('All dates, prices and sales')).toBeVisible()
       await manage.open('Events')
       await page.getByRole('link', { name: 'Hamlet II' }).nth(1).click()
       await button('Add to production…').click()
-      await button('Join 1 date').click()
+      await button('Add 1 date').click()
       await expect(page.getByRole('table').getByRole('link')).toHaveText([/14:30/, /19:30/, /20:00/])
       await button('Detach dates…').click()
       await page.getByRole('checkbox', { name: '20:00' }).check()
-      await button('Take out 1 date').click()
+      await button('Detach 1 date').click()
       await expect(page.getByRole('table').getByRole('link')).toHaveCount(2)
       await expect(page.locator('[aria-current=page]', { hasText: 'Events' })).toBeVisible()
     })
@@ -198,11 +198,11 @@ test(
       await field('Name').fill('Gala')
       await field('Starts').fill('4 Jul 2099 19:30')
       await manage.putOnSale()
-      await expect(page.getByText('2 performances to come')).toBeVisible()
+      await expect(page.getByText('2 upcoming performances')).toBeVisible()
     })
 
     await test.step('another time zone says what it does to the starts', async () => {
-      await manage.open('House')
+      await manage.open('Venue')
       const zone = page.getByLabel('Time zone')
       const before = await zone.inputValue()
       await zone.fill('Asia/Kathmandu')
@@ -215,7 +215,7 @@ test(
     await manage.open('Prices')
     await button('Move Family up').click()
     await expect(page.getByRole('listitem').filter({ hasText: 'Family' })).toContainText(
-      'F3Familyfor 4 together',
+      'F3Familyfor a group of 4',
     )
   },
 )

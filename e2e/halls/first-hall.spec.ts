@@ -34,7 +34,7 @@ test(
       await expect(field(page, 'Hall name')).toBeFocused()
       await keys.press(...name, 'Enter')
       await lines(page).fill(typed)
-      await expect(page.getByText(`${places} places. Nothing is wrong.`)).toBeVisible()
+      await expect(page.getByText(`Capacity ${places}. No problems found.`)).toBeVisible()
       await keys.press('Control+Enter')
       await keys.click(page.getByRole('button', { name: 'Publish' }))
       await expect(page.getByText('Version 1 has been published.')).toBeVisible()
@@ -68,7 +68,7 @@ test(
     await expect(page.getByRole('complementary', { name: 'Basket' })).toContainText(
       /seat (3.*seat 1|2.*seat 4)/s,
     )
-    await expect(page.getByRole('button', { name: /Cash, exact.*76\.00/ })).toBeEnabled()
+    await expect(page.getByRole('button', { name: /Exact cash.*76\.00/ })).toBeEnabled()
     await keys.press('Enter')
     // A new venue takes no cash without a shift.
     await expect(page.getByLabel('Float')).toBeFocused()
@@ -83,7 +83,7 @@ test(
   async ({ till }) => {
     const [first, second] = [await till.openWindow(), await till.openWindow()]
     const places = (page: Page, count: number) =>
-      expect(page.getByText(`${count} places. Nothing is wrong.`)).toBeVisible()
+      expect(page.getByText(`Capacity ${count}. No problems found.`)).toBeVisible()
     const type = async (page: Page, typed: string) => {
       await page.keyboard.press('Alt+t')
       await lines(page).fill(typed)
@@ -97,22 +97,22 @@ test(
     await first.keyboard.press('Enter')
     await lines(first).fill('A-B 1-5\nB-A 3')
     await first.keyboard.press('Control+Enter')
-    await expect(first.getByText('Line 2: the rows B–A do not follow each other.')).toBeVisible()
-    await expect(first.getByText('10 places. 1 line is not fully understood.')).toBeVisible()
+    await expect(first.getByText('Line 2: B–A is not a valid range of rows.')).toBeVisible()
+    await expect(first.getByText('Capacity 10. 1 line is not fully understood.')).toBeVisible()
     await expect(first.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
     await lines(first).fill('A-B 1-5')
     await first.keyboard.press('Control+Enter')
     await places(first, 10)
     await first.keyboard.press('Alt+t')
     await lines(first).fill('B 1-2 press')
-    await expect(first.getByText('2 places. Stalls would lose 8 seats.')).toBeVisible()
+    await expect(first.getByText('Capacity 2. Stalls would lose 8 seats.')).toBeVisible()
     await first.keyboard.press('Escape')
 
     await second.evaluate(hash => location.assign(hash), new URL(first.url()).hash)
-    await expect(second.getByText(/Aoife Sexton is editing this hall at T01/)).toBeVisible()
+    await expect(second.getByText(/Aoife Sexton has been editing this hall at T01/)).toBeVisible()
     await places(second, 10)
     await second.getByRole('button', { name: 'Take over' }).click()
-    await expect(first.getByText(/Fergal Dunne is editing this hall/)).toBeVisible()
+    await expect(first.getByText(/Fergal Dunne has been editing this hall/)).toBeVisible()
     await expect(second.getByRole('button', { name: 'Publish' })).toBeVisible()
     await type(second, 'Box: A 1-2')
     await places(first, 12)

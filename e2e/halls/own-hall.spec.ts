@@ -55,7 +55,7 @@ test(
       await press('9', 'Alt+z', 'g', 'r', 'Enter')
       await expect(counter.pay).toContainText('Too few tickets for this price')
       await press('Enter')
-      await expect(notice).toContainText('School group begins at 10 tickets. Add 1 more')
+      await expect(notice).toContainText('School group requires at least 10 tickets. Add 1 more')
       await press('Alt+z', '2')
       await expect(counter.pay).toContainText('€90.00')
       await counter.empty()
@@ -71,10 +71,10 @@ test(
 
     await test.step('a wheelchair place ends the seats that it replaces', async () => {
       await counter.clickSeat('W')
-      await expect(counter.seat('8')).toHaveAccessibleName(/taken out for a wheelchair place/)
+      await expect(counter.seat('8')).toHaveAccessibleName(/removed to make a wheelchair space/)
       await expect.poll(() => counter.placesLeft()).toBe(51)
       await counter.clickSeat('8')
-      await expect(notice).toContainText('Row 1, seat 8 stands on the same spot')
+      await expect(notice).toContainText('Row 1, seat 8 uses the same space')
       await counter.empty()
     })
 
@@ -117,7 +117,7 @@ test(
         for (const key of ['F1', 'Enter'])
           document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
       })
-      await expect(notice).toContainText(/Behind a pillar.*Keys pressed since then did nothing/)
+      await expect(notice).toContainText(/Behind a pillar.*Any keys you pressed in the meantime were ignored/)
       await counter.expectTotal('€20.00')
     })
   },

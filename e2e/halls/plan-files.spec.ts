@@ -35,10 +35,10 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   })
   await expect(page.getByText('18 seats in 1 section')).toBeVisible()
   await expect(page.getByText('Line 4: “one” is not a whole number.')).toBeVisible()
-  await page.getByLabel('Which numbers lie between?').selectOption('Every other number')
+  await page.getByLabel('Which numbers are used in between?').selectOption('Every other number')
   await expect(page.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
   await page.getByLabel('5 seats are marked “Sofa”').selectOption('A price zone')
-  await expect(page.getByText('10 places. 1 part of the file will not be imported.')).toBeVisible()
+  await expect(page.getByText('Capacity 10. 1 part of the file will not be imported.')).toBeVisible()
   await page.keyboard.press('Control+Enter')
 
   await page.getByRole('button', { name: 'Export' }).click()
@@ -46,6 +46,8 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   expect(saved.name).toMatch(/^plan-αιθουσα-β.*\.csv$/)
   await page.getByRole('button', { name: 'Import' }).click()
   await choose('barn.csv', saved.bytes.toString())
-  await expect(page.getByText('Of the present plan, 10 seats stay and 0 go; 0 are new.')).toBeVisible()
+  await expect(
+    page.getByText('Compared with the current plan, 10 seats are kept, 0 are removed and 0 are new.'),
+  ).toBeVisible()
   await page.close()
 })

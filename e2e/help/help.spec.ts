@@ -11,11 +11,11 @@ test(
   'Help opens the manual at the screen in view, with its picture, leads on to other pages, and finds words',
   journey,
   async ({ counter: { page } }) => {
-    await page.getByRole('link', { name: 'Drawer', exact: true }).first().click()
+    await page.getByRole('link', { name: 'Cash drawer', exact: true }).first().click()
     await page.getByRole('button', { name: /appearance and sign-out/ }).click()
     await page.getByRole('menuitem', { name: 'Help' }).click()
     const help = page.getByRole('dialog', { name: 'Help' })
-    await expect(help.getByRole('heading', { level: 1 })).toHaveText('The drawer')
+    await expect(help.getByRole('heading', { level: 1 })).toHaveText('Cash drawer')
     await expect(help.getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280)
     await expectAccessible(page)
 
@@ -24,26 +24,28 @@ test(
     await expect(help.getByRole('heading', { level: 1 })).toHaveText('After the sale')
     for (let times = 0; times < 2; times++)
       await help.getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(help.getByRole('heading', { level: 1 })).toHaveText('The drawer')
+    await expect(help.getByRole('heading', { level: 1 })).toHaveText('Cash drawer')
 
-    const farDown = help.getByRole('article').getByRole('button', { name: 'The day' }).last()
+    const farDown = help.getByRole('article').getByRole('button', { name: 'the daily reconciliation' }).last()
     await farDown.click()
     await help.getByRole('button', { name: 'Back', exact: true }).click()
     await expect(farDown).toBeInViewport()
 
-    await page.keyboard.type('spot cou', { delay: 80 })
-    await expect(help.getByRole('listitem').first()).toContainText('The drawer')
+    await page.keyboard.type('spot che', { delay: 80 })
+    await expect(help.getByRole('listitem').first()).toContainText('Cash drawer')
     await page.keyboard.press('Enter')
     await expect(help.getByText('Spot check').first()).toBeInViewport()
     await help.getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(help.getByRole('listitem').first()).toContainText('Spot count: shows the difference')
+    await expect(help.getByRole('listitem').first()).toContainText(
+      'Spot check, to count without closing the shift',
+    )
     await page.keyboard.press('Escape')
     await expect(help).toBeHidden()
 
     await page.keyboard.type('cash up', { delay: 80 })
     await expect(page.getByRole('combobox')).toHaveValue('cash up')
     await page.keyboard.press('Shift+Enter')
-    await expect(help.getByRole('listitem').first()).toContainText('Cash up: count and close')
+    await expect(help.getByRole('listitem').first()).toContainText('Cash up and close a shift')
     await page.keyboard.press('Escape')
     await expect(help).toBeHidden()
     await page.keyboard.type('help', { delay: 80 })
@@ -105,14 +107,14 @@ test(
     await expect.soft(code).toBeFocused()
     await code.press('Enter')
     await counter.expectTotal('€66.00')
-    await page.getByRole('button', { name: /Cash, exact/ }).click()
+    await page.getByRole('button', { name: /Exact cash/ }).click()
     await counter.orderNumber()
 
     await press('Control+k')
     await page.getByRole('dialog').getByRole('combobox').fill('help-4711')
     await page.getByRole('option', { name: /HELP-4711.*€50.00/ }).click()
     await page
-      .getByRole('checkbox', { name: /^Choose (?!Gift|all)/ })
+      .getByRole('checkbox', { name: /^Select (?!Gift|all)/ })
       .first()
       .check()
     await press('Alt+x')
@@ -131,7 +133,7 @@ test(
     const map = page.locator('[role=listbox][aria-multiselectable]')
     await counter.openEvent('Songs for the Homeward Boat')
     await page.keyboard.press('F1')
-    await expect(page.getByRole('button', { name: /Cash, exact/ })).toBeEnabled()
+    await expect(page.getByRole('button', { name: /Exact cash/ })).toBeEnabled()
     await page.keyboard.press('ArrowRight')
     await expect(map).toBeFocused()
     await readHelp(page, 'Selling tickets')
@@ -147,7 +149,7 @@ test(
 
     await page.keyboard.press('F9')
     await expect(page.getByRole('button', { name: /^Charged/ })).toBeVisible()
-    await readHelp(page, 'Card')
+    await readHelp(page, 'Take a card payment')
     await page.getByRole('button', { name: /^Charged/ }).click()
     await counter.orderNumber()
     await readHelp(page, 'Selling tickets')

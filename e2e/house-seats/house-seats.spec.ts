@@ -34,7 +34,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await press('Control+h', 'h', 'Enter')
     await expect(manager.basket).toContainText('The basket is empty')
     await expect(manager.notice).toBeHidden()
-    await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the house · at least until/)
+    await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the venue · at least until/)
   })
 
   await test.step('one more key takes it, and it is held again when the basket is given up', async () => {
@@ -43,14 +43,15 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await cashier.page.keyboard.press('Enter')
     await cashier.expectTotal('€20.00')
     await cashier.empty()
-    await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the house/)
+    await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the venue/)
   })
 
   await test.step('another till holds and releases 1,000 seats', async () => {
     const step = { eventId: 'gala', ranges: [{ areaId: 's1', first: 1, last: 1_000 }] }
     const { blocks } = office.selling
     const acts = {
-      Held: () => blocks.block(office.seller, { ...step, operationId: 'hold', kind: 'quota', reason: '' }),
+      'Agency allocation': () =>
+        blocks.block(office.seller, { ...step, operationId: 'hold', kind: 'quota', reason: '' }),
       Adult: () => blocks.unblock(office.seller, { ...step, operationId: 'release' }),
     }
     const seat = await cashier.seat('2').elementHandle()
@@ -73,14 +74,14 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await press('Enter', 'Control+h', ...'Artist', 'Tab')
     await page.keyboard.insertText('The band')
     await press('Enter')
-    await expect(page.getByRole('button', { name: /Artists · The band.*6 places/ })).toBeVisible()
+    await expect(page.getByRole('button', { name: /Artists · The band.*6 seats/ })).toBeVisible()
     await press('Alt+PageDown')
     await expect(page.getByLabel('Seats from')).toContainText('Choose a hold')
     await page.keyboard.insertText('Ada Lovelace +1\nBo Diddley\t4\tThe drummer')
     await expect(page.getByRole('row', { name: 'Diddley, Bo The drummer 4' })).toBeVisible()
     await page.getByLabel('Seats from').selectOption({ label: '6 × Artists · The band' })
     await press('Control+Enter')
-    await expect(page.getByRole('row', { name: /^Lovelace, Ada The band.*2 places/ })).toBeVisible()
+    await expect(page.getByRole('row', { name: /^Lovelace, Ada The band.*2 seats/ })).toBeVisible()
     await expect(page.getByLabel('Seats from')).toHaveValue('')
     await page.getByRole('button', { name: 'Remove Bo Diddley from the list' }).press('Enter')
     await press('Alt+y')
@@ -101,11 +102,11 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await expect(page.getByRole('heading', { level: 2, name: 'A Gala' })).toBeVisible()
     await press('Alt+r')
     await page.getByLabel('Select seats').fill('3 1-8')
-    await expect(page.getByText(/because sold.*because held/)).toBeVisible()
-    await page.getByRole('button', { name: /The band.*4 places/ }).press('Enter')
+    await expect(page.getByText(/because they are sold.*because they are already held/)).toBeVisible()
+    await page.getByRole('button', { name: /The band.*4 seats/ }).press('Enter')
     await expect(page.getByLabel('Quantity')).toBeFocused()
     await press('Alt+r', 'Alt+y')
-    await expect(page.getByText('4 places released.')).toBeVisible()
+    await expect(page.getByText('4 seats released.')).toBeVisible()
     await page.getByRole('button', { name: /House · no owner/ }).press('Enter')
     await press('Alt+b')
     await manager.expectTotal('€20.00')
@@ -114,15 +115,15 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
   await test.step('at the counter, typed seats are held, and sold with a free neighbour', async () => {
     await manager.empty()
     await press('Control+k')
-    await page.getByRole('combobox', { name: /^Find an event, an order/ }).fill('5 1-2')
+    await page.getByRole('combobox', { name: /^Search events, orders/ }).fill('5 1-2')
     await press('Control+h')
     await expect(page.locator('[name=letter]')).toBeFocused()
     await press('h', 'Enter')
     await expect(manager.basket).toContainText('The basket is empty')
     await press('Control+k')
-    await page.getByRole('combobox', { name: /^Find an event, an order/ }).fill('5 1-3')
+    await page.getByRole('combobox', { name: /^Search events, orders/ }).fill('5 1-3')
     await page.getByRole('option', { name: /^On hold: / }).click()
-    await manager.notice.getByRole('button', { name: /Into the basket/ }).click()
+    await manager.notice.getByRole('button', { name: /Add to basket/ }).click()
     await manager.expectTotal('€60.00')
   })
 
@@ -131,11 +132,11 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await goTo(page, '/tonight/night-freight-1/holds')
     const benches = page.getByLabel(/^Benches/)
     await benches.fill('9000')
-    await expect(page.getByText(/^Type a number up to/)).toBeVisible()
+    await expect(page.getByText(/^Enter a number up to/)).toBeVisible()
     await page.getByLabel(/^Floor/).fill('3')
     await benches.fill('2')
     await press('Control+h', 'h', 'Enter')
-    await page.getByRole('button', { name: /House · no owner.*2 × Benches.*5 places/ }).press('Enter')
+    await page.getByRole('button', { name: /House · no owner.*2 × Benches.*5 seats/ }).press('Enter')
     await page.getByRole('button', { name: 'Only Benches' }).click()
     await press('Alt+b')
     await manager.expectTotal('€52.00')

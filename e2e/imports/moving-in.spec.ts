@@ -216,5 +216,5 @@ test('the difference to a cheaper ticket goes back the way that the cashier choo
   await expect(main).toContainText('The gift card “GC-9999” does not exist.')
   await counter.tender.getByRole('textbox').fill('GC-1000')
   await page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('€9.00 goes back on the gift card')
+  await expect(exchange.done(1)).toContainText('€9.00 is refunded to the gift card')
 })

@@ -97,7 +97,7 @@ test('the checks find English words and a key with two meanings, and the pretend
   gallery: { page, open },
 }) => {
   await open('counter/empty', 'en', catalogues.en.counterText.emptyBasket)
-  expect(untranslated(await textsOf(page))).toContain('nothing, chosen, yet in: Nothing chosen yet')
+  expect(untranslated(await textsOf(page))).toContain('the, basket, is, empty in: The basket is empty')
   await page.evaluate(() =>
     document.body.insertAdjacentHTML(
       'beforeend',

@@ -4,19 +4,19 @@ import { test } from './gallery'
 test('the tests of a missing port claim no success, and say where to find its name', async ({
   gallery: { page, open },
 }) => {
-  await open('printer/missing-port', 'en', 'does not answer')
+  await open('printer/missing-port', 'en', 'not responding')
   const advice = page.getByRole('status').filter({ hasText: 'Device Manager' })
   await expect(advice).toContainText('COM7')
   await page.getByRole('button', { name: 'Print a test ticket' }).click()
   await expect(page.getByText('The test ticket has not been printed.')).toBeVisible()
   await page.getByRole('button', { name: 'Open the drawer' }).click()
-  await expect(advice.filter({ hasText: 'the drawer stayed shut' })).toBeVisible()
+  await expect(advice.filter({ hasText: 'The drawer did not open' })).toBeVisible()
 })
 
 test('a share that cannot be reached has advice of its own', async ({ gallery: { page, open } }) => {
   await open('printer/unreachable-share', 'en', 'FOYER-PC')
   await expect(page.getByRole('status').filter({ hasText: 'FOYER-PC' })).toContainText(
-    'that the printer is shared',
+    'and the printer is shared',
   )
 })
 

@@ -31,27 +31,27 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
   const number = await counter.orderNumber()
   await mailTo('nobody@example.test')
-  await expect(page.getByRole('status', { name: 'E-mail' })).toContainText('nobody@example.testWaiting')
+  await expect(page.getByRole('status', { name: 'Email' })).toContainText('nobody@example.testWaiting')
 
   const settings = new SettingsPage(page)
   await settings.open('Email')
   const card = settings.card('Mail server')
-  await card.getByLabel('Server for sending').fill('127.0.0.1')
+  await card.getByLabel('Outgoing server').fill('127.0.0.1')
   await card.getByLabel('Port', { exact: true }).fill(String(server.ports.starttls))
-  await card.getByLabel('User').fill(account.user)
+  await card.getByLabel('Username').fill(account.user)
   await card.getByLabel('Password').fill(account.password)
   await card.getByLabel('Sender address').fill(account.address)
-  await card.getByLabel('has signed its own certificate').check()
+  await card.getByLabel('uses a self-signed certificate').check()
   await card.getByLabel('Certificate to trust').fill(server.settings.certificate ?? '')
   await settings.save()
   await expect(card.getByLabel('Password')).toHaveValue('')
   await card.getByRole('button', { name: 'Send a test message' }).click()
-  await expect(card).toContainText('The server has taken a test message')
+  await expect(card).toContainText('The server accepted a test message')
 
   await page.getByRole('link', { name: 'Outbox' }).click()
   const listed = page.getByRole('listitem').filter({ hasText: number })
-  await expect(listed).toContainText('The server refuses this address.')
-  await listed.getByRole('button', { name: 'Read' }).click()
+  await expect(listed).toContainText('The server rejected this address.')
+  await listed.getByRole('button', { name: 'View' }).click()
   await expect(page.getByRole('article')).toContainText(
     new RegExp(`Your tickets for Night Freight, \\d.+ \\(${number}\\)`),
   )
@@ -61,11 +61,11 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   await orders.openOrder(number)
   await expect(page.getByText('The email was not delivered.')).toBeVisible()
   await mailTo('vera@example.test')
-  await expect(page.getByRole('region', { name: 'E-mail' })).toContainText('Sentvera@example.test')
+  await expect(page.getByRole('region', { name: 'Email' })).toContainText('Sentvera@example.test')
   expect(await server.taken('vera@example.test')).toBe(1)
 
   await settings.open('Email')
-  await card.getByLabel('Server for sending').fill('')
+  await card.getByLabel('Outgoing server').fill('')
   await settings.save()
 })
 
@@ -85,11 +85,13 @@ test(
       /The bridge is closed: Schubert.*<b>quay<\/b>.*Cork/s,
     )
     for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key)
-    await expect(page.getByText(/^Send this to \d+ guests? now\?$/)).toBeVisible()
+    await expect(page.getByText(/^Send this to \d+ customers? now\?$/)).toBeVisible()
     await expectAccessible(page)
     await page.keyboard.press('Alt+y')
-    await expect(page.getByText('The message is on its way')).toBeVisible()
-    await expect(page.getByRole('region', { name: 'Previous messages' })).toContainText('The bridge is closed')
+    await expect(page.getByText('The message is being added to the outbox')).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Previous messages' })).toContainText(
+      'The bridge is closed',
+    )
     await expect(page.getByLabel('Subject')).toHaveValue('')
   },
 )

@@ -65,7 +65,7 @@ export class HallEditorPage {
     await this.press('Alt+i')
     const file = { name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csvOf(plan, '.')) }
     await this.page.locator('input[type=file]:not([accept^=image])').setInputFiles(file)
-    await expect(this.problem).toContainText('Nothing is wrong', { timeout: 60_000 })
+    await expect(this.problem).toContainText('No problems found', { timeout: 60_000 })
     await this.press('Control+Enter')
     await expect(this.map).toBeVisible({ timeout: 60_000 })
   }

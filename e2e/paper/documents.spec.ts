@@ -41,10 +41,10 @@ test('a group’s tickets come as one document, three on a page, or one by itsel
     name: `tickets-${number}.pdf`,
     pages: 7,
   })
-  expect(await shownBy(page, press('Tickets, three on a page'))).toMatchObject({ pages: 3 })
+  expect(await shownBy(page, press('Tickets, three per page'))).toMatchObject({ pages: 3 })
   expect(await shownBy(page, press('Receipt as PDF'))).toMatchObject({ pages: 1 })
   await page
-    .getByRole('checkbox', { name: /^Choose Floor standing/ })
+    .getByRole('checkbox', { name: /^Select Floor standing/ })
     .first()
     .check()
   expect(await shownBy(page, press('Ticket as PDF'))).toMatchObject({ pages: 1 })

@@ -105,16 +105,20 @@ test(
         () => cups.admin('cupsenable', 'Stock'),
       ],
       ['out of paper', () => cups.become('empty'), () => cups.become('well')],
-      ['takes no jobs', () => cups.admin('cupsreject', 'Stock'), () => cups.admin('cupsaccept', 'Stock')],
-      ['no longer lists', () => cups.admin('lpadmin', '-x', 'Stock'), () => cups.install('Stock')],
-      ['may already be printed', () => cups.become('broken'), () => cups.become('well')],
+      [
+        'is not accepting jobs',
+        () => cups.admin('cupsreject', 'Stock'),
+        () => cups.admin('cupsaccept', 'Stock'),
+      ],
+      ['can no longer find', () => cups.admin('lpadmin', '-x', 'Stock'), () => cups.install('Stock')],
+      ['may already have been printed', () => cups.become('broken'), () => cups.become('well')],
     ]
     for (const [sentence, cause, mend] of troubles)
       await test.step(sentence, async () => {
         await cause()
         await sell()
         await expect(line).toContainText(sentence)
-        const goesOn = (await line.textContent())?.includes('continues by itself')
+        const goesOn = /printing will (resume|continue)/.test((await line.textContent()) ?? '')
         await mend()
         if (!goesOn) await page.keyboard.press('Control+p')
         expect((await printed()).pages).toMatchObject([{ text: expect.stringContaining(number) }])

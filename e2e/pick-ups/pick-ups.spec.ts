@@ -19,10 +19,10 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await press('F1', 'Control+Enter', ...'Xerxes', 'Enter')
   await expect(lastSale).toContainText('Reserved')
 
-  await press('Control+k', ...'tonight', 'Enter')
+  await press('Control+k', ...'front of house', 'Enter')
   await expect(page).toHaveURL(/#\/tonight$/)
   await page.goto(tonight)
-  await press('Control+k', ...'pick-ups', 'Enter')
+  await press('Control+k', ...'collections', 'Enter')
   await expect(rowOf('Xerxes')).toContainText('€16.00')
   await shownDocument(page, () => press('Alt+v', ...'xan'))
   await expect(screen.getByRole('combobox')).toHaveValue('xan')
@@ -47,7 +47,7 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await press(...'xer', 'Alt+c')
   await expect(rowOf('Xerxes')).toContainText('Called')
   await press('Alt+u')
-  await expect(screen).toContainText(/Kept until .*: Xerxes/)
+  await expect(screen).toContainText(/Extended until .*: Xerxes/)
   await press('Alt+l')
   await expect(rowOf('Xerxes')).toHaveCount(0)
   await expect(screen.getByRole('link', { name: /Xerxes.*Released/ })).toBeVisible()
@@ -77,7 +77,10 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await press('Alt+s')
   await expect(screen).toContainText('101–120')
   await shownDocument(page, () => press('Alt+o'))
-  for (const said of ['Blank 101 has its place', 'Blank 101 is already typed in']) {
+  for (const said of [
+    'Manual ticket 101 was recorded as order',
+    'Manual ticket 101 has already been entered',
+  ]) {
     await press(...'101', 'Enter', 'Tab', 'ArrowDown', 'Enter')
     await expect(screen).toContainText(said)
   }
@@ -88,7 +91,7 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await page.goto(`${tonight}/pack`)
   await expect(page.getByRole('row', { name: /^101.*Voided/ })).toBeVisible()
   await press(...'101', 'Enter', 'Tab', 'ArrowDown', 'Tab', 'ArrowDown', 'Enter')
-  await expect(screen).toContainText(/Blank 101 was booked at €\S+ before/)
+  await expect(screen).toContainText(/Manual ticket 101 was previously recorded at €\S+/)
   await press('Alt+y')
-  await expect(screen).toContainText('Blank 101 has its place')
+  await expect(screen).toContainText('Manual ticket 101 was recorded as order')
 })

@@ -92,7 +92,7 @@ test('row 29: a German venue sets up its till, sells to an English guest, and ke
     for (const key of ['F1', 'Alt+y']) await page.keyboard.press(key)
     await click('Darstellung und Abmelden')
     await page.getByRole('menuitemradio', { name: 'English' }).click()
-    await expect(page.getByRole('button', { name: /Cash, exact.*€12.50/ })).toBeEnabled()
+    await expect(page.getByRole('button', { name: /Exact cash.*€12.50/ })).toBeEnabled()
     await page.keyboard.press('Enter')
     // A new venue takes no cash without a shift.
     await expect(field('Float')).toBeFocused()

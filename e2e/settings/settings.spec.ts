@@ -39,7 +39,7 @@ test('an admin sets the printer up, sees a test page come out, and the venue’s
   await card.getByRole('textbox', { name: 'Device file' }).fill('/dev/usb/lp97')
   await settings.save()
   await card.getByRole('button', { name: 'Print a test page' }).click()
-  await expect(card.getByText('does not answer')).toBeVisible()
+  await expect(card.getByText('not responding')).toBeVisible()
   await expect(card).toContainText('The test page has not been printed.')
   await expect(card).toContainText('The port cannot be used.')
 
@@ -49,7 +49,7 @@ test('an admin sets the printer up, sees a test page come out, and the venue’s
   expect(printer.sheets[0]?.lines.join('\n')).toContain('Printer test')
   await expect(card.getByText('ready', { exact: true })).toBeVisible()
 
-  await settings.open('House')
+  await settings.open('Venue')
   const venue = settings.card('Venue details')
   await venue.getByLabel('Name', { exact: true }).fill('קול Hall 🎭')
   await venue.getByLabel('Footer text on tickets and receipts').fill('See you by the water')
@@ -73,9 +73,9 @@ test(
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('admin')
     const settings = new SettingsPage(page)
-    await settings.open('Selling')
+    await settings.open('Sales rules')
     const keys = settings.card('Ticket keys')
-    await keys.getByRole('button', { name: /^Revoke the key .* of T01$/ }).click()
+    await keys.getByRole('button', { name: /^Revoke key .* for T01$/ }).click()
     await keys.getByRole('button', { name: 'Revoke the key for T01', exact: true }).click()
     await expect(keys.getByText('Please fill this in.')).toBeVisible()
     await keys.getByLabel('Reason').fill('Stolen from the foyer 🙁')
@@ -94,7 +94,7 @@ test(
     await page.keyboard.press('Alt+t')
     await expect(counter.notice).toContainText('This till’s ticket key has been revoked.')
 
-    await settings.open('Selling')
+    await settings.open('Sales rules')
     await keys.getByRole('button', { name: 'Create a new key' }).click()
     await expect(keys.getByText('in use')).toBeVisible()
     await page.getByRole('link', { name: 'Counter' }).click()

@@ -11,7 +11,7 @@ test(
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('admin')
     await page.getByRole('link', { name: 'Cluster' }).click()
-    await page.getByRole('link', { name: 'Access' }).click()
+    await page.getByRole('link', { name: 'Cluster connection' }).click()
     await expect(page.getByText('This computer’s own cluster')).toBeVisible()
     const addresses = page.getByLabel('Node addresses')
     const save = page.getByRole('button', { name: 'Use after a restart' })
@@ -23,14 +23,16 @@ test(
 
     await addresses.fill('http://127.0.0.1:1')
     await addresses.press('Enter')
-    await expect(page.getByText('nothing listens on its port 1.')).toBeVisible()
+    await expect(page.getByText('nothing is listening on port 1.')).toBeVisible()
     await save.click()
-    await expect(page.getByText('Not saved. The till would not be able to start with these settings.')).toBeVisible()
+    await expect(
+      page.getByText('Not saved. The till would not be able to start with these settings.'),
+    ).toBeVisible()
     await expectAccessible(page)
 
     await addresses.fill(till.endpoints.join(', '))
     await save.click()
-    await expect(page.getByText('This is the cluster of this computer').first()).toBeVisible()
+    await expect(page.getByText('This is this computer’s own cluster').first()).toBeVisible()
 
     await addresses.fill(another.endpoints.join(', '))
     await save.click()
@@ -48,13 +50,13 @@ test(
   async ({ till, startTill }) => {
     const lost = await startTill({ endpoints: ['http://127.0.0.1:1', 'http://127.0.0.1:2'] })
     const page = await lost.openWindow()
-    await expect(page.getByText('nothing listens on its port 1.')).toBeVisible()
-    await expect(page.getByText('nothing listens on its port 2.')).toBeVisible()
+    await expect(page.getByText('nothing is listening on port 1.')).toBeVisible()
+    await expect(page.getByText('nothing is listening on port 2.')).toBeVisible()
     await expectAccessible(page)
     const addresses = page.getByLabel('Node addresses')
     await addresses.fill('http://127.0.0.1:3')
     await addresses.press('Enter')
-    await expect(page.getByText('nothing listens on its port 3.')).toBeVisible()
+    await expect(page.getByText('nothing is listening on port 3.')).toBeVisible()
     await addresses.fill(till.endpoints.join(', '))
     await addresses.press('Enter')
     await new SignInPage(page).signInAs('cashier')

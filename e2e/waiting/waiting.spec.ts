@@ -22,9 +22,9 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
     await keyboard.type(typed)
     await keyboard.press(typed === '3' ? 'Enter' : 'Tab')
   }
-  await expect(row(/Zoltan Quist 3 places/)).toBeChecked()
+  await expect(row(/Zoltan Quist 3 tickets/)).toBeChecked()
   for (const key of ['Alt+w', '1', 'Enter']) await keyboard.press(key)
-  await expect(row(/^4 Zoltan Quist 1 place · 020 919 0001 Waiting/)).toBeChecked()
+  await expect(row(/^4 Zoltan Quist 1 ticket · 020 919 0001 Waiting/)).toBeChecked()
 
   // A single seat that comes back fits only the third in line, and Zoltan.
   const { terminal, close } = await secondLine(till, page)
@@ -40,7 +40,7 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await page.getByRole('link', { name: 'Waiting list: 1 to call' }).click()
   await expect(row(/Call now/)).toBeChecked()
   await keyboard.press('Alt+w')
-  await expect(page.getByText('This guest has an offer.')).toBeVisible()
+  await expect(page.getByText('This customer already has an offer.')).toBeVisible()
   for (const key of ['Alt+u', 'Alt+o']) await keyboard.press(key)
   await expect(page.getByRole('main')).toContainText('Waiting list at T01')
   await page.goBack()
@@ -48,11 +48,11 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await expect(page.getByRole('button', { name: 'Offer to next' })).toBeEnabled()
   await keyboard.press('Alt+x')
   await keyboard.press('Alt+y')
-  await expect(row(/Missed, no answer/)).toBeChecked()
+  await expect(row(/Expired, no answer/)).toBeChecked()
   await keyboard.press('Alt+o')
   await expect(page.getByRole('main')).toContainText('Waiting list at T01')
   await keyboard.press('Escape')
-  await expect(row(/Missed, no answer/)).toBeChecked()
+  await expect(row(/Expired, no answer/)).toBeChecked()
   await keyboard.press('ArrowDown')
   await expect(row(/Zoltan Quist.*Call now/)).toBeChecked()
 
@@ -60,7 +60,7 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await expect(page.getByRole('combobox')).toHaveValue('aoife')
   await keyboard.type('1234')
   for (const key of ['Tab', 'Space', 'Enter']) await keyboard.press(key)
-  const bypass = page.getByRole('link', { name: 'may sell past the waiting list' })
+  const bypass = page.getByRole('link', { name: 'can bypass the waiting list' })
   await expect(bypass).toBeVisible()
   await expect.poll(() => counter.placesLeft()).toBe(1)
   for (const key of ['PageDown', 'F1', 'Enter']) await keyboard.press(key)

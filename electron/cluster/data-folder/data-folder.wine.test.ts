@@ -28,7 +28,7 @@ describeOnWindows('a data folder on Windows', windows => {
     const refused = await windows.run(windows.command('--headless', '--data-dir', dataDir))
     expect(refused).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining(`is holding ${dataDir}\\run.json open`),
+      stderr: expect.stringContaining(`is using ${dataDir}\\run.json.`),
     })
     await stubborn.kill()
 

@@ -86,7 +86,7 @@ it('gives no number again on a new computer, whose id a dead till had, and names
   })
   const { skippedZ, today } = await drawersWhen(page, state => !state.asksPaperOf)
   expect(skippedZ).toEqual([{ from: 1, to: 1, days: [today, today] }])
-  expect(await auditOf(venue)).toMatch(/gaps in the books:\n {2}Z report 1 is missing/)
+  expect(await auditOf(venue)).toMatch(/gaps in the accounts:\n {2}Z report 1 is missing/)
   expect(await auditOf(venue)).toContain('up to T12-000001, T12-R000001 and T12-I000004 were skipped')
 }, 240_000)
 
@@ -152,7 +152,7 @@ it('marks the shift of a dead till as from the backup, and asks each new till fo
   expect(Object.keys(closing.lastNumbers?.tills ?? {})).toEqual(['T11'])
   expect((await oneShift(page, 1)).shift.restoredWithout).toBeUndefined()
   expect(await auditOf(venue)).toMatch(
-    /No rule is broken.*Cash movement 2 is missing.*The last orders, receipts and invoices of T01/s,
+    /No rule is broken.*Cash movement 2 is missing.*The latest orders, receipts and invoices from T01/s,
   )
 
   expect((await drawersWhen(other.page, state => !state.asksPaperOf)).asksOwnPaperOf).toEqual(['T01'])

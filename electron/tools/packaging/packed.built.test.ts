@@ -99,7 +99,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
       await page.getByRole('option', { name: /A Recital/ }).click()
       await page.getByRole('heading', { level: 1, name: 'A Recital' }).waitFor()
       await page.keyboard.press('F1')
-      await page.getByRole('button', { name: /Cash, exact.*€40.00/ }).click()
+      await page.getByRole('button', { name: /Exact cash.*€40.00/ }).click()
       await page.getByRole('status', { name: 'Last sale' }).getByText('T01-000001').waitFor()
 
       await follow('Reports')

@@ -32,11 +32,6 @@ export const commonText: Catalogue['commonText'] = {
   },
   keyCaps: { Ctrl: 'Strg', Shift: 'Umsch', Delete: 'Entf', Page: 'Bild' },
   firstNames: {
-    adult: 'Vollpreis',
-    child: 'Kind',
-    concession: 'Ermäßigt',
-    carer: 'Begleitung',
-    infant: 'Kleinkind',
     area: 'Saal',
     ticket: 'Stehplatz',
   },

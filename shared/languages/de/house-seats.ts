@@ -193,7 +193,6 @@ export const guestListsText: Catalogue['guestListsText'] = {
   hasEnvelope: (name, number) => `Werfen Sie den Umschlag ${number} weg, der für ${name} gedruckt wurde.`,
   hasTickets: name =>
     `${name} hat die Tickets schon abgeholt. Sagen Sie Bescheid, dass der Einlass sie abweist.`,
-  reason: 'Gästeliste',
   added: n => `${names(n)} eingetragen.`,
   differing: names =>
     `Ihre Liste nennt für ${names} weniger Plätze. Klicken Sie auf den Namen, und erstatten Sie das überzählige Ticket.`,

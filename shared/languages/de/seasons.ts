@@ -116,9 +116,6 @@ export const seasonsText: Catalogue['seasonsText'] = {
       salesMinor: 'Bezahlte Termine',
     },
     name: 'Kunde',
-    email: 'E-Mail',
-    phone: 'Telefon',
-    order: 'Auftrag',
     offers: {
       made: 'hat die Plätze aufgegeben',
       missed: 'hat die Frist versäumt',
@@ -135,7 +132,6 @@ export const seasonsText: Catalogue['seasonsText'] = {
     seats: 'Plätze',
     state: 'Stand',
     save: 'Als CSV speichern',
-    fileName: 'abonnenten',
   },
 
   renewal: {

@@ -43,11 +43,6 @@ export const commonText = {
   keyCaps: { Ctrl: 'Ctrl', Shift: 'Shift', Delete: 'Delete', Page: 'Page' },
   /** The default names for a new venue’s price types, first area and first ticket. */
   firstNames: {
-    adult: 'Adult',
-    child: 'Child',
-    concession: 'Concession',
-    carer: 'Carer',
-    infant: 'Infant',
     area: 'Floor',
     ticket: 'Standing',
   },

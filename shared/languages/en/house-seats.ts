@@ -198,7 +198,6 @@ export const guestListsText = {
     `Throw away envelope ${number}, which was printed for ${name}.`,
   hasTickets: (name: string) =>
     `${name} has already collected the tickets. Let them know that the tickets will not be accepted at the door.`,
-  reason: 'Guest list',
   added: (n: number) => `${counted(n, 'name')} added.`,
   differing: (names: string) =>
     `Your new list has fewer tickets for ${names}. To remove a ticket, click the name and refund it.`,

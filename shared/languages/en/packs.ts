@@ -58,7 +58,7 @@ export const packsText = {
     askOtherWindow: (manualTicket: number, till: string) =>
       `Manual ticket ${manualTicket} belongs to ${till}. Is the money for it in your drawer?`,
     answers: { yes: 'Record sale', no: 'Go back' },
-    otherSum: 'As written on the blank',
+    otherSum: 'As written on the manual ticket',
     noArea: (typed: string) => `This seat is not in “${typed}”. Choose the section, then the price.`,
     whichStanding: 'Enter a seat, or choose the standing area written on the ticket.',
     oneSeat: 'Each manual ticket is for one seat. Enter the tickets one at a time.',
@@ -82,7 +82,7 @@ export const packsText = {
     typed: 'entered',
     clashes: (n: number) => counted(n, 'double sale'),
   },
-  doubleSaleArticle: 'Blank ticket without a place',
+  doubleSaleArticle: 'Manual ticket without a seat',
   paper: {
     guests: 'Customers by name',
     seats: 'Seats by row',

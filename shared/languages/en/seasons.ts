@@ -120,9 +120,6 @@ export const seasonsText = {
       salesMinor: 'Paid sales',
     },
     name: 'Name',
-    email: 'Email',
-    phone: 'Telephone',
-    order: 'Order',
     offers: { made: 'gave up the seats', missed: 'missed the deadline', 'not-made': 'had no reservation' },
     marks: {
       lacks: (date: string) => `no seat for ${date}`,
@@ -135,7 +132,6 @@ export const seasonsText = {
     seats: 'Seats',
     state: 'Status',
     save: 'Save as CSV',
-    fileName: 'subscribers',
   },
 
   renewal: {

@@ -286,16 +286,6 @@ export const planFilesText: Text = {
     pretix: { name: 'Ein Plan von pretix', how: 'Die JSON-Datei aus dessen Saalplan-Editor.' },
   },
   template: 'Vorlage speichern',
-  templateName: 'vorlage',
-  templateLines: [
-    ['Block', 'Reihe', 'Erster Platz', 'Letzter Platz', 'Anzahl', 'Preiszone', 'Art', 'Tür'],
-    ['Parkett', 'A', '1', '14', '14', 'Vorn', '', '1'],
-    ['Parkett', 'A', '15', '15', '1', 'Vorn', 'Rollstuhlplatz', '1'],
-    ['Parkett', 'A', '16', '16', '1', 'Vorn', 'Begleitplatz', '1'],
-    ['Parkett', 'B-H', '1', '16', '16', 'Vorn', '', '1'],
-    ['Balkon', 'A', '1', '20', '20', 'Hinten', '', '2'],
-    ['Galerie', '', '', '', '40', '', '', ''],
-  ],
   found: (seatCount, sectionCount) => `${seats(seatCount)} in ${inSections(sectionCount)}`,
   standing: n => counted(n, 'Stehplatz', 'Stehplätze'),
   compared: (kept, added, gone) =>

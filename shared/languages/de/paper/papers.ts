@@ -31,7 +31,6 @@ export const paperText: Catalogue['paperText'] = {
   issued: 'Ausgestellt',
   due: 'Fällig',
   servedBy: 'Es bediente',
-  selfService: 'Selbstbedienung',
   keptUntil: time => `Für Sie reserviert bis ${time}. Mit diesem Code holen Sie die Tickets ab.`,
   till: 'Kasse',
   yourReference: 'Ihr Zeichen',

@@ -271,16 +271,6 @@ export const planFilesText = {
     pretix: { name: 'A pretix plan', how: 'The JSON file from the pretix seating editor.' },
   },
   template: 'Save a template',
-  templateName: 'template',
-  templateLines: [
-    ['Section', 'Row', 'First seat', 'Last seat', 'Quantity', 'Price zone', 'Kind', 'Door'],
-    ['Stalls', 'A', '1', '14', '14', 'Front', '', '1'],
-    ['Stalls', 'A', '15', '15', '1', 'Front', 'Wheelchair space', '1'],
-    ['Stalls', 'A', '16', '16', '1', 'Front', 'Companion seat', '1'],
-    ['Stalls', 'B-H', '1', '16', '16', 'Front', '', '1'],
-    ['Balcony', 'A', '1', '20', '20', 'Back', '', '2'],
-    ['Gallery', '', '', '', '40', '', '', ''],
-  ],
   found: (seatCount: number, sectionCount: number) => `${seats(seatCount)} in ${sections(sectionCount)}`,
   standing: (n: number) => counted(n, 'standing place'),
   compared: (kept: number, added: number, gone: number) =>

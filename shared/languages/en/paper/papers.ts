@@ -31,7 +31,6 @@ export const paperText = {
   issued: 'Issued',
   due: 'Due',
   servedBy: 'Served by',
-  selfService: 'Self-service',
   keptUntil: (time: string) => `Reserved for you until ${time}. Show this code to collect your tickets.`,
   till: 'Till',
   yourReference: 'Your reference',

@@ -51,7 +51,9 @@ async function runUpdate(folder: string): Promise<number> {
   try {
     return await handOverTo(node, script)
   } catch {
-    process.stderr.write(`The update in ${folder} does not start. Delete that folder to go back.\n`)
+    process.stderr.write(
+      `The update in ${folder} failed to start. Delete that folder to return to the previous version.\n`,
+    )
     return 1
   }
 }

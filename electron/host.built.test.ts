@@ -303,7 +303,7 @@ describe('a browser host that cannot start', () => {
     other.close()
     expect(outcome).toEqual({
       code: 1,
-      stderr: `Port ${port} is used by another program: choose another one with --port.\n`,
+      stderr: `Port ${port} is in use by another program. Choose a different one with --port.\n`,
     })
   })
 

@@ -63,7 +63,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<void> {
 /** A browser host already runs the application, so this process only opens a window on it. */
 async function showRunning(flags: Flags, { address, pid }: RunRecord): Promise<void> {
   if (address === undefined)
-    throw new Error(`Process ${pid} is already using ${flags.dataDir}: use its window, or close it.`)
+    throw new Error(`Process ${pid} is already using ${flags.dataDir}. Switch to its window, or close it.`)
   const { origin } = new URL(address)
   await app.whenReady()
   showPage(address, url => url.startsWith(`${origin}/`), flags, noLog)

@@ -134,7 +134,7 @@ test(
     await new SignInPage(await counter.openWindow()).ready()
 
     await using staff = npmStart(['--data-dir', foyer.dataDir])
-    await staff.says(/is using .* with --window: end it, then start again/)
+    await staff.says(/is using .* with --window\. Stop it, then try again/)
     expect(await staff.ended).toBe(1)
 
     await closeWindow(page)

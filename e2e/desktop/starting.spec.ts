@@ -91,7 +91,7 @@ test('where no window can be drawn, npm start says so and runs the browser host'
     const dataDir = join(folder, 'dying')
     await using start = npmStart(flags(dataDir), env)
     const killing = setInterval(() => killPagesOf(dataDir), 500)
-    const said = /without the graphics card.*opens in a browser\. Electron ended with/s
+    const said = /without the graphics card.*opens in a browser\. Electron exited with/s
     await expectBrowser(start, dataDir, said).finally(() => clearInterval(killing))
     await start.says(/The page keeps breaking down.*status 69/s)
   })

@@ -79,7 +79,7 @@ export function stayEnrolled(options: StayEnrolledOptions): () => void {
       if (stopping.signal.aborted) return
       log.error(
         { 'event.action': 'not-enrolled-again', err: error },
-        'could not enrol this till again; the next start will',
+        'could not re-enrol this till; will try again at the next start',
       )
     })
   })

@@ -54,9 +54,17 @@ export function withinFormatVersion(connection: Connection, replica: Replica): C
   const txn: Connection['txn'] = async (sent, options) => {
     const formatVersion = venueFormatVersion(replica.state)
     if (formatVersion > releaseFormatVersion)
-      throw new ClusterFailure('refused', `The house is at level ${formatVersion}`, 'house-newer')
+      throw new ClusterFailure(
+        'refused',
+        `The venue uses data format version ${formatVersion}`,
+        'house-newer',
+      )
     if (isAbove(sent, formatVersion))
-      throw new ClusterFailure('refused', `The house is at level ${formatVersion}`, 'house-older')
+      throw new ClusterFailure(
+        'refused',
+        `The venue uses data format version ${formatVersion}`,
+        'house-older',
+      )
     return connection.txn(sent, options)
   }
   return Object.create(connection, { txn: { value: txn } })

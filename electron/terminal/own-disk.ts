@@ -47,7 +47,7 @@ export function watchDisk(
     { clock: systemClock, log },
     {
       name: 'own-disk',
-      does: 'try the disk',
+      does: 'test the disk',
       everyMs: 5_000,
       atOnce: true,
       work() {

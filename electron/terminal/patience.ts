@@ -59,13 +59,13 @@ function untilReachedOrMended(
       if (!needsMending(error)) throw error
       log.warn(
         { 'event.action': 'start-waits-for-mending', err: error },
-        'the cluster takes no changes; what the last start left open is settled when it does',
+        'the cluster is not accepting writes; unfinished work from the previous run will be resolved when it does',
       )
       goOn().catch((failure: unknown) => {
         if (!signal.aborted)
           log.error(
             { 'event.action': 'left-open', err: failure },
-            'could not settle what the last start left open; the next one will',
+            'could not resolve unfinished work from the previous run; will try again at the next start',
           )
       })
     }

@@ -107,7 +107,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
       const confirmed = await once().catch((error: unknown) => {
         log.error(
           { 'event.action': 'presence-failed', err: error },
-          'could not tell the other tills that this one runs',
+          'could not announce this till to the other tills',
         )
         return false
       })
@@ -124,7 +124,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
   await lastLife.write(lives.now).catch((error: unknown) => {
     log.warn(
       { 'event.action': 'life-not-kept', err: error },
-      'could not save which start this is; the next one may take some seconds longer',
+      'could not record this start; the next one may take a few seconds longer',
     )
   })
   next()
@@ -135,7 +135,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
       await lease?.close().catch((error: unknown) => {
         log.info(
           { 'event.action': 'presence-left-to-lease', err: error },
-          'could not sign off; the other tills will notice by themselves',
+          'could not sign off; the other tills will notice automatically',
         )
       })
     },

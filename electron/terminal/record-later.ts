@@ -47,5 +47,5 @@ async function record(terminal: RecordsLater, operationId: string, entry: Entry,
 const missing = ({ log }: RecordsLater, err: unknown, action?: string): undefined =>
   void log.error(
     { 'event.action': 'audit-record-missing', 'audit.action': action, err },
-    'something is missing from the audit trail: the cluster did not take it',
+    'an entry is missing from the audit trail because the cluster did not accept it',
   )

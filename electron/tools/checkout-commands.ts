@@ -8,7 +8,7 @@ export const checkoutCommands: Commands = {
     load: async () => (await import('./bench')).benchCommand,
   },
   campaign: {
-    summary: 'sells while faults strike, and checks the result',
+    summary: 'runs a chaos test: sells while injecting faults, then checks the result',
     load: async () => (await import('./chaos')).chaosCommand,
   },
 }

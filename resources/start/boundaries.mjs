@@ -57,12 +57,12 @@ const knownBad = {
 async function main() {
   const probe = await cruiseFiles(knownBad)
   if (!probe.violations.some(({ rule }) => rule === 'shared imports nothing above it')) {
-    throw new Error('The checker does not see an import that is known to be forbidden.')
+    throw new Error('The checker failed to detect an import that is known to be forbidden.')
   }
   const { modules, violations } = await cruiseTree(root)
   for (const { rule, from, to } of violations) console.log(`${from} → ${to}: ${rule}`)
   console.log(`${modules} modules, ${violations.length} forbidden imports`)
-  if (modules === 0) throw new Error('The checker found no modules to look at.')
+  if (modules === 0) throw new Error('The checker found no modules to check.')
   if (violations.length > 0) process.exitCode = 1
 }
 

@@ -9,6 +9,6 @@ await runScript(async () => {
     console.log(describe(outcome)),
   )
   const { failed } = total(outcomes)
-  console.log(failed === 0 ? 'Everything is in order.' : `${failed} found wrong.`)
+  console.log(failed === 0 ? 'All checks passed.' : `Problems found: ${failed}.`)
   if (failed > 0) process.exitCode = 1
 })

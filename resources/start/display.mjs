@@ -14,7 +14,7 @@ export async function startVirtualDisplay() {
   // Access control is off, because some tests start the application as another user. It listens on no network.
   const args = ['-displayfd', '1', '-screen', '0', '1920x1200x24', '-nolisten', 'tcp', '-ac', '-noreset']
   const server = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] })
-  const ended = once(server, 'exit').then(([status]) => new Error(`Xvfb ended with ${status}.`))
+  const ended = once(server, 'exit').then(([status]) => new Error(`Xvfb exited with ${status}.`))
   const started = await Promise.race([once(server.stdout, 'data'), ended])
   if (started instanceof Error) throw started
   const stop = () => void server.kill()

@@ -8,14 +8,14 @@ export async function ensurePackages() {
   if (packagesAreThere()) return
   await alone('install', async () => {
     if (packagesAreThere()) return
-    say('Installing packages. The first time this takes a minute or two.')
+    say('Installing packages. This takes a minute or two the first time.')
     const begun = performance.now()
     const ticker = setInterval(() => say(`… installing packages, ${seconds(begun)} s`), 5_000)
     // Hide npm's warnings: they are meant for package maintainers, and look like failures.
     const status = await npm(['ci', '--no-audit', '--no-fund', '--loglevel=error'])
     clearInterval(ticker)
     if (status !== 0) {
-      throw new StartFailure('The packages could not be installed (npm ci failed): see what npm said above.')
+      throw new StartFailure("The packages could not be installed (npm ci failed). See npm's output above.")
     }
     say(`Installed packages in ${seconds(begun)} s.`)
   })

@@ -18,7 +18,7 @@ export async function alone(name, action) {
       rmSync(path, { force: true })
       continue
     }
-    if (!told) say(`Another start is busy with the ${name}; waiting for it. (It holds ${path}.)`)
+    if (!told) say(`Waiting for another process to finish the ${name}. (It holds ${path}.)`)
     told = true
     await delay(100)
   }

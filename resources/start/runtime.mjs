@@ -48,7 +48,7 @@ export async function obtainElectron() {
 }
 
 const downloadRemedy =
-  'set ELECTRON_MIRROR to a mirror or ELECTRON_OVERRIDE_DIST_PATH to a folder with Electron, or wait a day for the next try'
+  'set ELECTRON_MIRROR to a mirror or ELECTRON_OVERRIDE_DIST_PATH to a folder containing Electron, or wait a day for the next attempt'
 
 /** The end of a sentence, with a command to copy. */
 export function sandboxRemedy(command) {

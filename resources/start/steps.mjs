@@ -143,7 +143,7 @@ function readReport({ path, read }) {
 export function describe({ name, seconds, passed, failed, skipped, atSecondTry = [], output }) {
   const counts = `${passed} passed, ${failed} failed, ${skipped} skipped`
   const line = `${failed > 0 ? '✗' : '✓'} ${name} (${counts}, ${seconds.toFixed(1)} s)`
-  const late = atSecondTry.map(title => `  passed only at its second try: ${title}`)
+  const late = atSecondTry.map(title => `  passed only on the second attempt: ${title}`)
   return [line, ...late, ...(failed > 0 ? [indent(withoutPassed(output))] : [])].join('\n')
 }
 

@@ -101,7 +101,7 @@ it('names the tests that passed only at their second try', () => {
   const stats = { expected: 7, flaky: 1, unexpected: 0, skipped: 3 }
   const counts = playwrightReport('any').read({ stats, suites })
   expect(describeOutcome({ name: 'specs', seconds: 1, ...counts })).toBe(
-    '✓ specs (8 passed, 0 failed, 3 skipped, 1.0 s)\n  passed only at its second try: shaky',
+    '✓ specs (8 passed, 0 failed, 3 skipped, 1.0 s)\n  passed only on the second attempt: shaky',
   )
   const assertionResults = [
     { fullName: 'steady', status: 'passed', failureMessages: [] },

@@ -31,8 +31,7 @@ await runScript(async () => {
     for (const lanes of tier.stages(projects)) await Promise.all(lanes.map(runInTurn))
     display?.stop()
     if (!outcomes.some(({ times }) => times?.length)) {
-      const output =
-        'No test ran. The tests of some capabilities are all long ones, which npm run test:long runs.'
+      const output = 'No tests ran. Some capabilities only have long tests; run those with npm run test:long.'
       note({ name: 'tests', seconds: 0, output, passed: 0, failed: 1, skipped: 0 })
     }
   }
@@ -47,7 +46,7 @@ function chosenTier(name, capability, ...rest) {
   if (capability === undefined) return tiers[name]
   if (name === 'quick' && rest.length === 0 && capabilities.includes(capability)) return tierOf(capability)
   throw new StartFailure(
-    `Only npm test takes an argument, which is one of these: ${capabilities.join(', ')}.`,
+    `Only npm test takes an argument, which must be one of these: ${capabilities.join(', ')}.`,
   )
 }
 
@@ -106,7 +105,10 @@ async function findProjects({ needsBrowser }) {
   if (withoutDesktop) miss('specs in Electron', `The specs run in the browser host. ${withoutDesktop}`)
   else say('The specs run in Electron, and a few in the browser host.')
   if (!hasBrowser)
-    miss('specs in a browser', 'There is no Chromium, so neither the browser host nor the gallery is tested.')
+    miss(
+      'specs in a browser',
+      'Chromium was not found, so the browser host and the gallery will not be tested.',
+    )
   return [...(withoutDesktop ? [] : ['desktop']), ...(hasBrowser ? ['browser-host', 'gallery'] : [])]
 }
 

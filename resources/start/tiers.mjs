@@ -57,7 +57,7 @@ export const tiers = {
         script("the model's deep search", 'electron/tools/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
       ),
       alone(specs('all specs in both hosts', projects)),
-      alone(script('old faults that the restless cashier must find', 'e2e/monkey/main.ts', '--fault=all')),
+      alone(script('old bugs that the monkey test must find', 'e2e/monkey/main.ts', '--fault=all')),
     ],
   },
 }

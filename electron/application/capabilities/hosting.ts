@@ -71,7 +71,7 @@ function keepHosted(name: string, host: Host, start: Start): () => Promise<Hoste
     .then(known => (known ? untilAnswered(hosted, { signal }) : undefined))
     .catch((err: unknown) => {
       if (!signal.aborted)
-        log.error({ 'event.action': 'unattended-failed', err }, `the ${name} terminal does not start`)
+        log.error({ 'event.action': 'unattended-failed', err }, `the ${name} terminal failed to start`)
     })
   return hosted
 }

@@ -48,7 +48,7 @@ export function servePages(pages: Pages, log: Log): (port: PagePort) => void {
     const refuse = (error: unknown) => {
       log.warn(
         { 'event.action': 'page-message-refused', err: error },
-        'refused a page’s message that cannot be read',
+        'rejected an unreadable message from a page',
       )
       port.close()
     }

@@ -68,7 +68,7 @@ export function createApp(options: AppOptions): App {
       .catch((error: unknown) => {
         log.error(
           { 'event.action': 'start-again-failed', err: error },
-          'the till could not start again and goes on as it was',
+          'the till could not restart and is continuing with its previous settings',
         )
       })
   }
@@ -80,7 +80,7 @@ export function createApp(options: AppOptions): App {
     )
     log.info(
       { 'event.action': 'terminal-starts-again', 'server.address': next.endpoints },
-      'the till starts again with its new settings',
+      'the till is restarting with its new settings',
     )
     life = begin(next)
     // The pages' state is now out of date: make them reconnect and load it again.

@@ -25,7 +25,7 @@ export async function joinAtStart(code: string, options: AppOptions): Promise<vo
     })
   if (!saved)
     throw new AccessFailure(
-      'The code is right, but the nodes of that house do not answer. Ask for a new code.',
+      'The code is correct, but that venue’s nodes are unreachable. Ask for a new code.',
     )
   await keptIn(options.dataDir).joinedWith.write(markOf(code))
 }

@@ -83,7 +83,10 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
         throw new LocalClusterFailure(failure.reason, coded.start.inTurn(messageIn(failure), whatToDo), {
           cause: failure,
         })
-      log.error({ 'event.action': 'nodes-not-started', err: failure }, 'somebody has to decide what is done')
+      log.error(
+        { 'event.action': 'nodes-not-started', err: failure },
+        'waiting for a user to decide how to continue',
+      )
       const { openRescue } = await import('./open-rescue')
       rescue = running.add(openRescue(options, clock))
       status.notStarted(messageIn(failure))
@@ -102,7 +105,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   })
   ready.catch((error: unknown) => {
     if (closing.signal.aborted) return
-    log.error({ 'event.action': 'terminal-failed', err: error }, 'the till does not start')
+    log.error({ 'event.action': 'terminal-failed', err: error }, 'the till failed to start')
     // Show the reason on the pages, because no caller may be awaiting `ready`.
     status.starting(messageIn(error))
   })

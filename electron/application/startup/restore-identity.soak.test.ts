@@ -111,9 +111,9 @@ it('stays T02, with the later sales of both tills, when T01 dies and the venue i
   const { status, err } = await answerOf(['restore', join(folder, name), '--data-dir', dataDir])
   expect({ status, err }).toMatchObject({
     status: 0,
-    err: expect.arrayContaining(['In the restored house this computer is T02.']),
+    err: expect.arrayContaining(['In the restored venue, this computer is T02.']),
   })
-  expect(err.join()).not.toContain('another house')
+  expect(err.join()).not.toContain('a different venue')
   const rescuer = await start('moved')
   await signIn(rescuer)
   await expect(sellSeat(rescuer, 2)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })

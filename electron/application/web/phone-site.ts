@@ -24,7 +24,10 @@ function ushersRouter(routes: Door['routes'], log: Log) {
       return await next()
     } catch (error) {
       throw toOrpc(error, err =>
-        log.error({ 'event.action': 'procedure-failed', err }, 'a phone’s request failed because of a bug'),
+        log.error(
+          { 'event.action': 'procedure-failed', err },
+          'a request from a phone failed because of a bug',
+        ),
       )
     }
   })

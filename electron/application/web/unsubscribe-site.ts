@@ -48,7 +48,7 @@ export const unsubscribeSite = ({
       await notifications.stop(token)
       answer(200, text.done, text.ends[kind])
     } catch (error) {
-      log.warn({ 'event.action': 'unsubscribe-failed', err: error }, 'could not stop a reader’s e-mails')
+      log.warn({ 'event.action': 'unsubscribe-failed', err: error }, 'could not unsubscribe a recipient')
       answer(503, text.ask, text.later, form)
     }
   },

@@ -66,7 +66,7 @@ async function askOnce(connection: Connection, log: Log): Promise<ShownEverywher
     await connection.leases.revoke(leaseId).catch((error: unknown) => {
       log.info(
         { 'event.action': 'proof-left-to-lease', err: error },
-        'could not remove a proof’s questions; they end by themselves',
+        'could not remove the integrity check’s requests; they will expire automatically',
       )
     })
   }

@@ -39,7 +39,7 @@ it('names what is undecided, a skipped Z number, and cash whose shift does not e
     return order
   }
   const sold = await workOneShift()
-  expect(await report()).toContain('Every rule holds')
+  expect(await report()).toContain('All checks passed')
   await forget()
 
   await using till = await start()
@@ -51,7 +51,7 @@ it('names what is undecided, a skipped Z number, and cash whose shift does not e
   )
   await expect
     .poll(report)
-    .toMatch(/No rule is broken.*Z report 1 is missing.*€40.00 in cash belongs to shift 1,/s)
+    .toMatch(/No violations were found.*Z report 1 is missing.*€40.00 in cash belongs to shift 1,/s)
 
   const conflict = { changeId: newId(), at: '2026-01-01T12:00:00.000Z', topic: 'event' as const, locks: [] }
   await keys.txn({

@@ -23,7 +23,7 @@ async function begin(plan: IntegrityCheckPlan): Promise<void> {
     const result = await prove(connection, log, (done, total) => tell({ type: 'progress', done, total }))
     tell({ type: 'proved', result })
   } catch (error) {
-    log.warn({ 'event.action': 'proof-failed', err: error }, 'the proof failed')
+    log.warn({ 'event.action': 'proof-failed', err: error }, 'the integrity check failed')
     tell({ type: 'failed' })
   } finally {
     connection.close()

@@ -52,7 +52,7 @@ it('lets commands use an invited till’s key, also one that 0.10.0 put into the
 
   await writeAccess(dataDir, access, '', keyring)
   await writeFile(join(dataDir, 'access.json'), JSON.stringify({ ...(await readAccess(dataDir)), hosts }))
-  await expect(accessInUse(dataDir, nothing)).rejects.toThrow(/start that once, then try again/)
+  await expect(accessInUse(dataDir, nothing)).rejects.toThrow(/start the application once, then try again/)
   await accessInUse(dataDir, nothing, keyring)
   expect(await accessInUse(dataDir, nothing)).toMatchObject({ ...access, hosts })
 })
@@ -66,6 +66,6 @@ it('takes an address that is given at the start for another way to the same clus
 it('says what to do with a file that cannot be understood', async () => {
   await writeFile(join(dataDir, 'access.json'), '{')
   await expect(readAccess(dataDir)).rejects.toThrow(
-    /restore it, or delete it to use this computer’s own cluster\.$/,
+    /Restore it, or delete it to use this computer’s own cluster\.$/,
   )
 })

@@ -36,7 +36,7 @@ export async function readAccess(dataDir: string): Promise<AccessRecord | undefi
     return await readJsonFile(pathIn(dataDir), accessRecord)
   } catch (error) {
     throw new AccessFailure(
-      `${pathIn(dataDir)} cannot be read: restore it, or delete it to use this computer’s own cluster.`,
+      `${pathIn(dataDir)} cannot be read. Restore it, or delete it to use this computer’s own cluster.`,
       { cause: error },
     )
   }
@@ -123,9 +123,9 @@ async function credentialsOf(
     return { authority, certificate, username, ...secretPart.parse(JSON.parse(await keeper.open(sealed))) }
   } catch (error) {
     throw new AccessFailure(
-      `The password and the key in ${pathIn(dataDir)} can only be read by the desktop application of the person who saved them: ` +
+      `The password and key in ${pathIn(dataDir)} can only be read by the desktop application, run by the user who saved them: ` +
         (hosts
-          ? 'start that once, then try again.'
+          ? 'start the application once, then try again.'
           : 'use --endpoints and the related flags listed by --help.'),
       { cause: error },
     )

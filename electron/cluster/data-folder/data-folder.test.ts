@@ -178,7 +178,7 @@ describe('a claim on a data folder', () => {
   it('is won by exactly one of several processes, and survives none of them', async () => {
     await leaveStaleClaim()
     const script = `
-      const { claimDataFolder } = await import('./electron/data-folder/index.ts')
+      const { claimDataFolder } = await import('./electron/cluster/data-folder/index.ts')
       const { outcome } = await claimDataFolder(process.argv[1], 'browser')
       console.log(outcome)
       if (outcome === 'owned') process.stdin.resume()
@@ -209,7 +209,7 @@ describe('a data folder that cannot be used', () => {
       expect(error).toBeInstanceOf(DataFolderFailure)
       expect(error).toHaveProperty(
         'message',
-        `The data folder ${path} is not a folder: choose another one with --data-dir.`,
+        `${path} is not a folder. Choose another data folder with --data-dir.`,
       )
     }
   })
@@ -225,7 +225,7 @@ describe('a data folder that cannot be used', () => {
       await chmod(closed, 0o555)
       if (isRoot) await chown(closed, 0, 0)
       const script = `
-      const { claimDataFolder } = await import('./electron/data-folder/index.ts')
+      const { claimDataFolder } = await import('./electron/cluster/data-folder/index.ts')
       if (process.getuid() === 0) { process.setgid(65534); process.setuid(65534) }
       await claimDataFolder(process.argv[1], 'browser').catch(error => console.log(error.message))
     `
@@ -238,7 +238,7 @@ describe('a data folder that cannot be used', () => {
         closed,
       ])
       expect(stdout).toMatch(
-        /^The data folder .* cannot be written by \w+: choose another one with --data-dir\.\n$/,
+        /^\w+ does not have permission to write to the data folder .*\. Choose another folder with --data-dir\.\n$/,
       )
     },
   )
@@ -249,7 +249,7 @@ describe('a data folder that cannot be used', () => {
       for (const path of [dataDir, join(dataDir, 'new', 'till')])
         expect(await failure(path)).toHaveProperty(
           'message',
-          `The data folder ${path} is on a read-only disk: choose another one with --data-dir.`,
+          `The data folder ${path} is on a read-only disk. Choose another folder with --data-dir.`,
         )
     } finally {
       await run('umount', [dataDir])
@@ -286,7 +286,7 @@ describe('the terminal’s id', () => {
     async text => {
       await writeFile(join(dataDir, 'terminal.json'), text)
       await expect(keptIn(dataDir).terminalId.read()).rejects.toThrow(
-        /terminal\.json cannot be read: restore it/,
+        /terminal\.json cannot be read\. Restore the file/,
       )
     },
   )

@@ -56,7 +56,7 @@ export async function followNodeAgent(options: FollowOptions): Promise<NodeAgent
       } catch (err) {
         options.log.error(
           { 'event.action': 'keeper-not-started', err },
-          'could not start the keeper; will try again',
+          'could not start the node agent; will try again',
         )
       }
     }

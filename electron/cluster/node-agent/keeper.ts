@@ -43,7 +43,7 @@ async function keep(): Promise<void> {
     onFailure() {},
   })
   process.on('unhandledRejection', err =>
-    log.error({ 'event.action': 'keeper-failed', err }, 'the keeper has a bug'),
+    log.error({ 'event.action': 'keeper-failed', err }, 'the node agent hit a bug'),
   )
   let end: (isClean: boolean) => void = () => {}
   const ended = new Promise<boolean>(resolve => {
@@ -78,7 +78,10 @@ async function keep(): Promise<void> {
     if (isToStay && isInstalled() && startsAtBoot !== stays()) {
       startsAtBoot = stays()
       await atBoot(startsAtBoot).catch((err: unknown) =>
-        log.warn({ 'event.action': 'no-start-at-boot', err }, 'the system will not start this keeper'),
+        log.warn(
+          { 'event.action': 'no-start-at-boot', err },
+          'the operating system will not start this node agent',
+        ),
       )
     }
     if (isToStay || performance.now() > calledWithinMs) await endIfAlone()

@@ -165,11 +165,11 @@ export async function runNodeAgent(
     { does: 'listen for other computers', everyMs: 1_000, work: listen },
     { does: 'look for other computers', everyMs: 1_000, work: finding.byAddress },
     { does: 'look up other computers', everyMs: 15_000, work: finding.byName, atOnce: false },
-    { does: 'speak to other computers', everyMs: 500, work: speak },
-    { does: 'look after the node', everyMs: 250, work: () => node.look().finally(spread) },
-    { does: 'change the members', everyMs: 250, work: steering(parts, node) },
+    { does: 'contact other computers', everyMs: 500, work: speak },
+    { does: 'manage the node', everyMs: 250, work: () => node.look().finally(spread) },
+    { does: 'change the cluster membership', everyMs: 250, work: steering(parts, node) },
     { does: 'keep the computer awake', everyMs: 1_000, work: stayAwake(parts) },
-    { does: 'save what it knows', everyMs: 10_000, work: memory.save },
+    { does: 'save the node agent’s state', everyMs: 10_000, work: memory.save },
   ].map(({ work, ...plan }) =>
     backgroundJob(
       { clock: systemClock, log },

@@ -16,7 +16,7 @@ export function stayAwake({ identity, memory, log }: Pick<Parts, 'identity' | 'm
     } else if (!lock) {
       lock = await platform.session.keepAwake('Other tills depend on this computer')
       if (lock.isHeld === true)
-        log.info({ 'event.action': 'staying-awake' }, 'keeps this computer awake for the other tills')
+        log.info({ 'event.action': 'staying-awake' }, 'keeping this computer awake for the other tills')
       else log.warn({ 'event.action': 'may-sleep' }, 'the system may put this computer to sleep')
     }
   }

@@ -55,7 +55,7 @@ export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse 
   /** The next request starts a new process. Until then the state reports the failure. */
   function ended(how: string) {
     forget()
-    log.warn({ 'event.action': 'warehouse-ended' }, `The process of the reports ${how}`)
+    log.warn({ 'event.action': 'warehouse-ended' }, `The reporting process ${how}`)
     setState({ phase: 'failed', problem: `The reports’ process ${how}` })
   }
 

@@ -75,7 +75,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         watching.close()
         log.error(
           { 'event.action': 'warehouse-failed', err: error },
-          'cannot write the reports’ copy of the sales',
+          'cannot write to the reporting database',
         )
         onState({ phase: 'failed', problem: String(error) })
       })
@@ -101,7 +101,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         .catch((error: unknown) =>
           log.warn(
             { 'event.action': 'warehouse-not-purged', err: error },
-            'could not clear erased names out of the reports’ file; will try again in an hour',
+            'could not remove erased names from the reporting database; will try again in an hour',
           ),
         )
       writtenAt = performance.now()
@@ -257,7 +257,7 @@ function replacementsOf(
       // Unreadable values are reported to the admin. Skip this one, so that the reports still work.
       log.warn(
         { 'event.action': 'warehouse-skipped', 'etcd.key': key, err: error },
-        'left a value out of the reports: it cannot be read',
+        'left an unreadable value out of the reports',
       )
     }
   }

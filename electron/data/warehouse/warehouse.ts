@@ -36,10 +36,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
       const loader = await startLoader({ connection, store, momentOf, log, onState, onVenueChange })
       opened = { store, loader, currency }
     } catch (error) {
-      log.error(
-        { 'event.action': 'warehouse-failed', err: error },
-        'cannot open the reports’ copy of the sales',
-      )
+      log.error({ 'event.action': 'warehouse-failed', err: error }, 'cannot open the reporting database')
       onState({ phase: 'failed', problem: String(error) })
     }
   }
@@ -60,10 +57,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
   let turn: Promise<void> = Promise.resolve()
   const inTurn = (work: () => Promise<void>): Promise<void> => {
     turn = turn.then(work).catch(error => {
-      log.error(
-        { 'event.action': 'warehouse-failed', err: error },
-        'cannot open the reports’ copy of the sales again',
-      )
+      log.error({ 'event.action': 'warehouse-failed', err: error }, 'cannot reopen the reporting database')
     })
     return turn
   }

@@ -192,7 +192,7 @@ describe('the browser host', () => {
     expect(failure).toBeInstanceOf(PortTaken)
     expect(failure).toHaveProperty(
       'message',
-      `Port ${port} is used by another program: choose another one with --port.`,
+      `Port ${port} is in use by another program. Choose a different one with --port.`,
     )
   })
 })

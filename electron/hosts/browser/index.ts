@@ -80,9 +80,11 @@ async function listen(server: Server, port: number): Promise<number> {
 function portFailure(port: number, error: unknown): unknown {
   switch ((error as NodeJS.ErrnoException).code) {
     case 'EADDRINUSE':
-      return new PortTaken(`Port ${port} is used by another program: choose another one with --port.`)
+      return new PortTaken(`Port ${port} is in use by another program. Choose a different one with --port.`)
     case 'EACCES':
-      return new PortTaken(`This user may not use port ${port}: choose one above 1023 with --port.`)
+      return new PortTaken(
+        `You do not have permission to use port ${port}. Choose one above 1023 with --port.`,
+      )
     default:
       return error
   }

@@ -46,7 +46,7 @@ it('is another one, with another token, where the port is somebody else’s by n
   const second = await start()
   expect(second.port).not.toBe(first.port)
   expect(tokenOf(second)).not.toBe(tokenOf(first))
-  await expect(startAgain(Number(first.port))).rejects.toThrow('is used by another program')
+  await expect(startAgain(Number(first.port))).rejects.toThrow('is in use by another program')
   other.close()
   expect((await start()).href).toBe(second.href)
 })

@@ -72,7 +72,10 @@ async function runOwned(flags: Flags, launched: Launch): Promise<number> {
       await host.close()
     }
   } catch (error) {
-    log.error({ 'event.action': 'host-failed', err: error }, 'the application stops because of a failure')
+    log.error(
+      { 'event.action': 'host-failed', err: error },
+      'the application is stopping because of a failure',
+    )
     throw startFailure(flags.dataDir, error)
   } finally {
     await launched.close()
@@ -83,7 +86,7 @@ async function runOwned(flags: Flags, launched: Launch): Promise<number> {
 async function showRunning(flags: Flags, running: RunRecord): Promise<void> {
   if (running.address === undefined)
     throw new Error(
-      `The desktop application (process ${running.pid}) is already using ${flags.dataDir}: use its window, or close it.`,
+      `The desktop application (process ${running.pid}) is already using ${flags.dataDir}. Switch to its window, or close it.`,
     )
   say(`TickETCD Box Office is already running (process ${running.pid}).`)
   if (flags.headless) return announce(running.address, running.endpoints ?? [])

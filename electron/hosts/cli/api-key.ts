@@ -10,19 +10,19 @@ import { type Command, CommandFailure } from './command'
 import { commandActor, commandAuditLog } from './trail'
 
 const problems: Record<string, string> = {
-  name: 'api-key takes one name of at most 60 characters.',
-  task: `--task wants one of ${apiTasks.join(', ')}.`,
-  perMinute: `--per-minute wants a number from 1 to ${callsPerMinute.atMost}.`,
-  sharePercent: '--share wants a number from 1 to 100.',
+  name: 'api-key takes one name of up to 60 characters.',
+  task: `--task must be one of ${apiTasks.join(', ')}.`,
+  perMinute: `--per-minute must be a number from 1 to ${callsPerMinute.atMost}.`,
+  sharePercent: '--share must be a number from 1 to 100.',
 }
 
 export const apiKeyCommand: Command = {
   usage: 'NAME --task TASK [--per-minute N] [--share N]',
-  help: `Makes a key with which a program calls the API, and prints it. It is not shown again.
+  help: `Creates an API key and prints it. The key is shown only once.
 
   --task TASK        what the program may do: ${apiTasks.join(', ')}
-  --per-minute N     how many calls each till answers in a minute (${callsPerMinute.usually})
-  --share N          the percentage of an event that a key for selling may keep unpaid (${unpaidShare.usually})`,
+  --per-minute N     the number of requests allowed per minute at each till (${callsPerMinute.usually})
+  --share N          the percentage of an event's seats that a sell key may hold without payment (${unpaidShare.usually})`,
   options: { task: { type: 'string' }, 'per-minute': { type: 'string' }, share: { type: 'string' } },
 
   async run(invocation) {
@@ -36,7 +36,7 @@ export const apiKeyCommand: Command = {
     })
     if (!request) throw new CommandFailure(problems[String(error.issues[0]?.path[0])] ?? error.message, 2)
     if (request.sharePercent && request.task !== 'sell')
-      throw new CommandFailure('--share goes only with --task sell.', 2)
+      throw new CommandFailure('--share can only be used with --task sell.', 2)
     const { secret } = await withCluster(invocation, async connection => {
       if (request.task === 'sell' && (await reachesNow(connection, formatVersions.changes)))
         request.sharePercent ??= unpaidShare.usually
@@ -48,7 +48,7 @@ export const apiKeyCommand: Command = {
     }).catch((failure: unknown) => {
       if (!isRefusal(failure, 'EDITED_MEANWHILE') || failure.data.what !== request.name) throw failure
       throw new CommandFailure(
-        `There is a key called "${request.name}". Choose another name, or revoke it under Admin → Other programs.`,
+        `A key called "${request.name}" already exists. Choose another name, or revoke that key under Admin → Integrations.`,
       )
     })
     io.out(flags.json ? JSON.stringify({ key: secret, ok: true }) : secret)

@@ -49,8 +49,8 @@ it('brings back what was sold until the backup, and what was there before when i
   expect(restored).toMatchObject({ status: 0, said: first.said })
   expect(Object.keys(first.said)).toEqual(documentedKeys('backup'))
   expect(Object.keys(restored.said)).toEqual(documentedKeys('restore'))
-  expect(restored.err.join()).not.toContain('kept in')
-  expect(restored.err).toContain('In the restored house this computer is a new till.')
+  expect(restored.err.join()).not.toContain('saved in')
+  expect(restored.err).toContain('In the restored venue, this computer is a new till.')
 
   await keptIn(dataDir).terminalId.write('T07')
   for (const slot of [4, 5]) await sell(till, slot)
@@ -68,13 +68,13 @@ it('brings back what was sold until the backup, and what was there before when i
   await once(child, 'close')
   const audited = await answer('audit', '--data-dir', dataDir)
   expect(audited).toMatchObject({ status: 0, said: { ok: true, orders: 3, kept: { EUR: 120_00 } } })
-  expect(audited.err.join()).toContain('A restore did not succeed, and nothing was changed.')
+  expect(audited.err.join()).toContain('A restore failed and was rolled back.')
   expect(dataOfBefore()).toBeUndefined()
 
   const again = await restore()
   expect(again).toMatchObject({ status: 0, said: second.said })
-  expect(again.err).toContain(`The previous data is kept in ${join(dataDir, dataOfBefore() ?? '')}`)
-  expect(again.err).toContain('In the restored house this computer is T07.')
+  expect(again.err).toContain(`The previous data is saved in ${join(dataDir, dataOfBefore() ?? '')}`)
+  expect(again.err).toContain('In the restored venue, this computer is T07.')
   const trail = await answer('query', '{"prefix":"audit:T07:"}', '--data-dir', dataDir)
   expect(trail.said.rows).toMatchObject([
     { value: { action: 'cluster-restored', detail: { name: 'house.db' } } },
@@ -128,7 +128,7 @@ it('backs a full store up, audits it without asking the terminals, and says that
   expect(backedUp).toMatchObject({ status: 0, said: { ok: true } })
   expect(audited).toMatchObject({
     status: 0,
-    err: [expect.stringContaining('the terminals cannot be asked')],
+    err: [expect.stringContaining('the tills cannot be queried')],
     said: { ok: true, terminals: { same: [] } },
   })
 })

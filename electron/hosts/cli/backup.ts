@@ -15,9 +15,9 @@ import { progressLines } from './progress'
 /** `cli backup FILE`: saves the whole cluster to one file and verifies that file. */
 export const backupCommand: Command = {
   usage: 'FILE',
-  help: `Saves the whole cluster to FILE, restores it to a temporary cluster and audits it there. Selling continues meanwhile. An
-existing FILE is replaced only once the new one is complete. The exit status is 0 only if the backup can be restored and
-passes every rule.
+  help: `Saves the whole cluster to FILE, then verifies the backup by restoring it to a temporary cluster and auditing it. Sales
+can continue meanwhile. An existing FILE is only replaced once the new one is complete. The exit status is 0 only if the
+backup can be restored and passes every check.
 
 With --json the last line is {"ok","revision","keys","bytes"}.`,
   options: {},
@@ -29,7 +29,7 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
     return withCluster(invocation, async (connection, log) => {
       if (existsSync(path)) io.err(`Replacing ${path}.`)
       await saveSnapshot(connection, path)
-      io.err('Restoring the backup to a temporary cluster, to verify it')
+      io.err('Verifying the backup by restoring it to a temporary cluster')
       const binary = await obtainEtcd({
         cacheDir: defaultCacheDir(),
         data: path,

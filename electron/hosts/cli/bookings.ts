@@ -16,15 +16,15 @@ import { givenFilter, withDays } from './report-filter'
 /** `cli bookings`: prints the accountant's file. */
 export const bookingsCommand: Command = {
   usage: '[--from DAY --until DAY] [--currency CODE] [--layout NAME] [--out FOLDER]',
-  help: `Prints the booking lines for the accountant as CSV. It is the file that the page saves,
-with the house's accounts and in the language of its books. A debit is positive, and each day adds up to zero.
+  help: `Prints the journal entries for your accountant as CSV. The file is the same as the one saved from the application, and
+uses the venue's accounts and accounting language. Debits are positive, and each day balances to zero.
 
   --from, --until    first and last business day, such as 2026-11-20 (default: first sale to today)
   --currency         default: the one with the highest sales
   --layout           simple (default): date, account, tax rate, amount, text
                      journal: with journal numbers, account names, causes, net and tax
-                     xero, quickbooks: for the import of these programs
-  --out              writes the files into this folder and prints their paths; needed where a layout takes several
+                     xero, quickbooks: for importing into these programs
+  --out              writes the files to this folder and prints their paths; required if there are several files
 
 With --json the last line is {"revision","currency","lines":[…]}, with amounts in the currency's smallest unit.`,
   options: {
@@ -37,7 +37,8 @@ With --json the last line is {"revision","currency","lines":[…]}, with amounts
 
   async run(invocation) {
     const { flags, io, positionals, values } = invocation
-    if (positionals.length > 0) throw new CommandFailure('bookings takes its days as --from and --until.', 2)
+    if (positionals.length > 0)
+      throw new CommandFailure('Use --from and --until to give bookings a date range.', 2)
     const layout = layouts.find(name => name === (values.layout ?? 'simple'))
     if (!layout) throw new CommandFailure(`--layout takes ${layouts.join(', ')}, not "${values.layout}".`, 2)
     const given = givenFilter(invocation)
@@ -57,7 +58,7 @@ With --json the last line is {"revision","currency","lines":[…]}, with amounts
     else if (!flags.json) {
       if (files.length > 1)
         throw new CommandFailure(
-          `These lines take ${files.length} files. Add --out FOLDER, or ask for fewer days.`,
+          `These entries need ${files.length} files. Add --out FOLDER, or choose a shorter period.`,
           2,
         )
       for (const { csv } of files) io.out(csv.replace(/\n$/, ''))
@@ -72,7 +73,7 @@ With --json the last line is {"revision","currency","lines":[…]}, with amounts
     }
     const others = currencies.filter(code => code !== currency)
     if (!given.currency && others.length > 0)
-      io.err(`These lines are in ${currency}. Add --currency for those in ${others.join(', ')}.`)
+      io.err(`These entries are in ${currency}. Use --currency to see those in ${others.join(', ')}.`)
     return 0
   },
 }
@@ -86,7 +87,7 @@ async function written(folder: string, { name, csv }: { name: string; csv: strin
     return path
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
-    const why = code === 'EEXIST' ? 'exists already' : `cannot be written (${code})`
-    throw new CommandFailure(`${path} ${why}. Name another folder with --out.`, 1, { cause })
+    const why = code === 'EEXIST' ? 'already exists' : `cannot be written (${code})`
+    throw new CommandFailure(`${path} ${why}. Choose another folder with --out.`, 1, { cause })
   }
 }

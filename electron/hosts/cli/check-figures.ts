@@ -6,9 +6,9 @@ import { beginsAgain, progressLines } from './progress'
 /** `cli check-figures`: has the report check recompute a venue's reports from its orders. */
 export const checkFiguresCommand: Command = {
   usage: '',
-  help: `Works the reports out again from the orders alone, with other code, and the Z reports and floats from the orders
-and movements. Names each figure that differs. The first ${traced.differences} of the reports are traced to the orders that cause them.
-Amounts are in minor units. The exit status is 0 only if none differs.
+  help: `Uses independent code to recalculate the reports from the orders, and the Z reports and floats from the orders and cash
+movements. Lists every figure that differs, and traces the first ${traced.differences} report differences to the orders that cause them.
+Amounts are in minor units. The exit status is 0 only if there are no differences.
 
 With --json the last line is {"ok","orders","figures","differences":[{"currency","day","report","row","column","says","right","orders"}]}.`,
   options: {},
@@ -18,7 +18,7 @@ With --json the last line is {"ok","orders","figures","differences":[{"currency"
     if (positionals.length > 0)
       throw new CommandFailure(`check-figures takes flags only, not "${positionals[0]}".`, 2)
     const checked = await withCluster(invocation, (connection, log) => {
-      io.err('Working every report out again. In a large house that takes minutes.')
+      io.err('Recalculating every report. This can take several minutes for a large venue.')
       return checkFigures(connection, log, progressLines(io, 'Comparing'), beginsAgain(io))
     })
     const ok = checked.differences.length === 0
@@ -27,11 +27,11 @@ With --json the last line is {"ok","orders","figures","differences":[{"currency"
       for (const { currency, day, report, row, column, says, right, orders } of checked.differences) {
         const named = orders.length > 0 ? `, because of ${orders.join(', ')}` : ''
         io.out(
-          `${day ? `summary of ${day}: ` : ''}${report} ${row}, ${column} (${currency}): the report says ${says}, the orders ${right}${named}`,
+          `${day ? `summary of ${day}: ` : ''}${report} ${row}, ${column} (${currency}): the report shows ${says}, but the orders give ${right}${named}`,
         )
       }
       io.out(
-        `${checked.figures} figures of ${checked.orders} orders: ${ok ? 'all agree' : `${checked.differences.length} differ`}.`,
+        `Checked ${checked.figures} figures from ${checked.orders} orders: ${ok ? 'all agree' : `${checked.differences.length} differ`}.`,
       )
     }
     return ok ? 0 : 1

@@ -26,7 +26,7 @@ describe('the cluster of a command', () => {
     const small = ['--events', '2', '--users', '3', '--purchases', '1']
     const filled = await answerOf(['populate', ...small, '--data-dir', dataDir])
     expect(filled.status).toBe(0)
-    expect(filled.err).toContain(`Starting the cluster of ${dataDir} temporarily`)
+    expect(filled.err).toContain(`Temporarily starting the cluster in ${dataDir}`)
     expect(await readRunning(dataDir)).toBeUndefined()
     const { out } = await ask({ prefix: 'event:' })
     expect((JSON.parse(out[0] ?? '') as { rows: unknown[] }).rows.length).toBe(2)

@@ -66,7 +66,7 @@ export async function withCluster<T>(
   if (endpoints.length > 0) return onCluster(endpoints)
   if (!makesFolder && !existsSync(dataDir))
     throw new CommandFailure(
-      `The data folder ${dataDir} does not exist. Name the till's folder with --data-dir.`,
+      `The data folder ${dataDir} does not exist. Specify the till's folder with --data-dir.`,
     )
 
   const running = await readRunning(dataDir)
@@ -91,12 +91,11 @@ export async function withCluster<T>(
   try {
     const onProgress = (step: Message) => io.err(englishOf(step))
     const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: dataDir, log, onProgress })
-    if (binary.belowFloor)
-      io.err(`etcd ${binary.version} is no longer supported: use it only for demonstrations.`)
-    io.err(`Starting the cluster of ${dataDir} temporarily`)
+    if (binary.belowFloor) io.err(`etcd ${binary.version} is no longer supported. Use it only for demos.`)
+    io.err(`Temporarily starting the cluster in ${dataDir}`)
     const cluster = await startLocalCluster({ dataDir, nodes: 3, binary, log, usedBefore: hadVenue(dataDir) })
     if (cluster.undone !== undefined)
-      io.err(`A restore did not succeed, and nothing was changed. ${englishOf(cluster.undone)}`)
+      io.err(`A restore failed and was rolled back. ${englishOf(cluster.undone)}`)
     try {
       await claim.folder.publish({ endpoints: cluster.endpoints })
       return await onCluster(cluster.endpoints, flags, { hasTills: false })
@@ -119,5 +118,5 @@ async function foundSoon(dataDir: string): Promise<RunRecord> {
     const running = await readRunning(dataDir)
     if (running?.endpoints) return running
   }
-  throw new CommandFailure(`The application using ${dataDir} does not say where its cluster is.`)
+  throw new CommandFailure(`The application using ${dataDir} has not recorded the address of its cluster.`)
 }

@@ -55,4 +55,4 @@ export class CommandFailure extends Error {
 }
 
 export const storeIsFull =
-  'The house’s storage is full. An admin makes room under Cluster → Health. The application’s own nodes also raise their limit when they start again.'
+  'The cluster’s storage is full. An admin can reclaim space under Cluster → Health. Restarting the application’s own nodes also raises their storage limit.'

@@ -6,8 +6,8 @@ import { statusOfFound } from './found'
 
 const usageOf = (name: ExampleName) => [name, ...fieldsOf(name).map(field => `[${field}=…]`)].join(' ')
 
-export const examplesHelp = `TickETCD's four sample queries are saved under these names. Their rows are the answers' own, with amounts in the
-currency's smallest unit. A field that is left out matches everything.
+export const examplesHelp = `TickETCD's four sample queries are saved under the names below. Each has its own columns, with amounts in the
+currency's smallest unit. If you omit a field, it matches everything.
 
 ${exampleNames.map(name => `  ${usageOf(name).padEnd(44)}${adminText.salesQuery.exampleNames[name]}`).join('\n')}`
 
@@ -16,7 +16,7 @@ export async function runExample(name: ExampleName, invocation: Invocation): Pro
   const { flags, io, positionals } = invocation
   const asked = positionals.slice(1).map(given => {
     const [, field = '', value = ''] = /^(\w+)=(.*)$/s.exec(given) ?? []
-    if (!fieldsOf(name).includes(field)) throw new CommandFailure(`Write: query ${usageOf(name)}`, 2)
+    if (!fieldsOf(name).includes(field)) throw new CommandFailure(`Usage: query ${usageOf(name)}`, 2)
     return [field, value]
   })
   // Reading keys needs no DuckDB.
@@ -30,6 +30,6 @@ export async function runExample(name: ExampleName, invocation: Invocation): Pro
   const rows = answer.rows.map(row => Object.fromEntries(columns.map((column, at) => [column, row[at]])))
   if (flags.json) io.out(JSON.stringify({ revision, rows, more }))
   else for (const row of rows) io.out(JSON.stringify(row))
-  if (more) io.err(`There are more than these ${rows.length}: ask for fewer.`)
-  return statusOfFound(rows, 'Nothing matches.', invocation)
+  if (more) io.err(`Only the first ${rows.length} rows are shown. Narrow the query.`)
+  return statusOfFound(rows, 'No results.', invocation)
 }

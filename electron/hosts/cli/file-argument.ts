@@ -14,7 +14,7 @@ export function checkTarget(path: string): void {
   const folder = dirname(path)
   if (!isFolder(folder))
     throw new CommandFailure(`${path} cannot be written: the folder ${folder} does not exist.`)
-  if (isFolder(path)) throw new CommandFailure(`${path} is a folder. Name a file in it.`)
+  if (isFolder(path)) throw new CommandFailure(`${path} is a folder. Specify a file inside it.`)
 }
 
 function isFolder(path: string): boolean {
@@ -30,8 +30,8 @@ const reasons: Record<string, string | undefined> = {
   ENOENT: 'it does not exist',
   ENOTDIR: 'it does not exist',
   EISDIR: 'it is a folder',
-  EACCES: 'you have no permission',
-  EPERM: 'you have no permission',
+  EACCES: 'you do not have permission',
+  EPERM: 'you do not have permission',
   EROFS: 'the disk is read-only',
   ENOSPC: 'the disk is full',
 }

@@ -6,7 +6,7 @@ const nothingFound = 3
 
 export const foundOptions = { 'fail-if-empty': { type: 'boolean' } } satisfies Command['options']
 
-export const foundHelp = `  --fail-if-empty    ends with ${nothingFound} instead of 0 when nothing is found`
+export const foundHelp = `  --fail-if-empty    exits with ${nothingFound} instead of 0 when nothing is found`
 
 /** @returns the exit status for these rows. If there are none, `sentence` tells a person so. */
 export function statusOfFound(

@@ -41,7 +41,7 @@ it('every command prints the JSON line and ends with the status that the manual 
   ])
     expect([command, status, Object.keys(line)]).toEqual([
       command,
-      statusFor('done,'),
+      statusFor('Success,'),
       documentedKeys(command),
     ])
 
@@ -50,7 +50,7 @@ it('every command prints the JSON line and ends with the status that the manual 
   expect(await readFile(path, 'utf8')).toMatch(/^\*Narration,.*\r\n.*BO-/)
   expect(await xero('--out', join(folder, 'books'))).toMatchObject({
     status: 1,
-    err: [expect.stringContaining('exists already')],
+    err: [expect.stringContaining('already exists')],
   })
   const [production, other] = (await run('report', 'occupancy-by-production')).line.rows
   expect(other).toBeDefined()
@@ -75,7 +75,7 @@ it('every command prints the JSON line and ends with the status that the manual 
   expect((await answerOf(['report', 'settlement', '--event', 'nope', ...where])).err).toEqual([
     'Nothing was found for the event "nope".',
   ])
-  expect((await run('audit', '--frob')).status).toBe(statusFor('asked wrongly'))
+  expect((await run('audit', '--frob')).status).toBe(statusFor('Usage error'))
   await connection.txn({ compare: [], success: [put('event:broken', '{')] })
   expect(await run('audit')).toMatchObject({ status: statusFor('a check failed'), line: { ok: false } })
 })

@@ -10,9 +10,9 @@ import { commandActor, commandAuditLog } from './trail'
 /** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
 export const newPasswordCommand: Command = {
   usage: '[USERNAME]',
-  help: `Gives an admin a new password and prints it, for a house whose admins have forgotten theirs. USERNAME can be left out
-where there is only one admin; where there are more, their names are printed. Works while the application runs, and while
-it does not. The admin is signed out at every till, and the audit trail says at which computer this was run.
+  help: `Resets an admin's password and prints the new one. Use it when no admin can sign in. You can omit USERNAME if there is
+only one admin; if there are several, their usernames are listed. It works whether or not the application is running.
+The admin is signed out at every till, and the audit trail records the computer on which the command was run.
 
 With --json the last line is {"username","name","password"}.`,
   options: {},
@@ -28,7 +28,7 @@ With --json the last line is {"username","name","password"}.`,
     if (flags.json) io.out(JSON.stringify({ username, name, password }))
     else {
       io.out(`${name} can now sign in as "${username}" with this password: ${password}`)
-      io.out('Change it after signing in, in the menu with your name.')
+      io.out('After signing in, change it in the user menu.')
     }
     return 0
   },
@@ -36,7 +36,7 @@ With --json the last line is {"username","name","password"}.`,
 
 function usernameOf({ positionals }: Invocation): string | undefined {
   const [username, ...more] = positionals
-  if (more.length > 0) throw new CommandFailure('new-password takes one username at most.', 2)
+  if (more.length > 0) throw new CommandFailure('new-password takes at most one username.', 2)
   return username
 }
 
@@ -53,7 +53,7 @@ async function adminsOf(connection: Connection): Promise<User[]> {
 
 function chosen(admins: readonly User[], asked: string | undefined): User {
   const [only, ...others] = admins
-  if (!only) throw new CommandFailure('This house has no admin yet. Start the application to set it up.')
+  if (!only) throw new CommandFailure('This venue has no admin yet. Start the application to set it up.')
   const admin = asked === undefined ? others.length === 0 && only : admins.find(one => one.username === asked)
   if (admin) return admin
   const names = admins.map(({ username, name }) => `  ${username}  (${name})`).join('\n')

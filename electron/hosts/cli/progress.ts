@@ -38,4 +38,5 @@ export function progressLines(io: Io, doing: string): (done: number, total: numb
 }
 
 /** Tells why a long check starts from 0 % again. */
-export const beginsAgain = (io: Io) => () => io.err('Room was made meanwhile, so the check begins again.')
+export const beginsAgain = (io: Io) => () =>
+  io.err('The cluster was compacted during the check, so the check is starting again.')

@@ -35,14 +35,14 @@ describe('query', () => {
     expect(keysOf(all.out)).toEqual(['favourite:mira:e1', 'user:mira', 'user:nobody'])
     const one = await ask({ prefix: 'user:', limit: 1 })
     expect(keysOf(one.out)).toEqual(['user:mira'])
-    const [, next = ''] = one.err.join().split('There are more than these 1. This query reads on: ')
+    const [, next = ''] = one.err.join().split('The results were limited to 1. To continue, run this query: ')
     const rest = await ask(JSON.parse(next))
     expect([keysOf(rest.out), rest.err]).toEqual([['user:nobody'], []])
   })
 
   it('says that it found nothing, and ends with 3 only for a script that asks for it', async () => {
     const { ask } = await filled()
-    const nothing = { out: [], err: ['No key matches.'] }
+    const nothing = { out: [], err: ['No matching keys.'] }
     expect(await ask({ get: 'user:nobody-else' })).toEqual({ status: 0, ...nothing })
     expect(await ask({ get: 'user:nobody-else' }, '--fail-if-empty')).toEqual({ status: 3, ...nothing })
     expect(await ask({ get: 'user:mira' }, '--fail-if-empty')).toMatchObject({ status: 0, err: [] })
@@ -83,7 +83,7 @@ describe('query', () => {
       status: 1,
       out: [],
       err: [
-        'The cluster no longer keeps that revision. If you named none, room was made meanwhile: run the command again.',
+        'That revision has been compacted. If you did not specify one, the cluster was compacted while the command was running, so run it again.',
       ],
     })
   })
@@ -100,6 +100,6 @@ describe('query', () => {
   it('says when nobody answers', async () => {
     const { status, err } = await answerOf(['query', '{"get":"a"}', '--endpoints', 'http://127.0.0.1:1'])
     expect(status).toBe(1)
-    expect(err.at(-1)).toBe('The cluster did not answer: connect ECONNREFUSED 127.0.0.1:1.')
+    expect(err.at(-1)).toBe('The cluster is unreachable: connect ECONNREFUSED 127.0.0.1:1.')
   })
 })

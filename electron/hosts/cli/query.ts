@@ -9,13 +9,13 @@ import { foundHelp, foundOptions, statusOfFound } from './found'
 /** `cli query JSON`: prints keys and values, now or at a revision. Password hashes are never shown. */
 export const queryCommand: Command = {
   usage: 'JSON|EXAMPLE [FIELD=VALUE…] [--fail-if-empty]',
-  help: `Prints the keys that match JSON, one JSON value per line; with --json, one value with all of them.
+  help: `Prints the keys that match JSON, one JSON value per line; with --json, a single value containing them all.
 
   {"get":"event:salt-road-1"}             one key
   {"prefix":"order:","limit":20}          every key with this prefix, at most 1000 by default
-  {"range":["claim:a","claim:b"]}         from the first key up to the second, not including it
+  {"range":["claim:a","claim:b"]}         from the first key up to, but not including, the second
 
-Each may name an earlier "revision". Keys are written without the namespace.
+Each query can specify an earlier "revision". Keys are written without the namespace.
 
 ${examplesHelp}
 
@@ -33,7 +33,7 @@ With --json the last line is {"revision","rows":[{"key","value","createRevision"
     if (flags.json) io.out(JSON.stringify(answer))
     else for (const row of answer.rows) io.out(JSON.stringify(row))
     if (answer.more) io.err(howToReadOn(question, answer))
-    return statusOfFound(answer.rows, 'No key matches.', invocation)
+    return statusOfFound(answer.rows, 'No matching keys.', invocation)
   },
 }
 
@@ -45,7 +45,7 @@ function howToReadOn(
     prefix.replace(/.$/s, last => String.fromCharCode(last.charCodeAt(0) + 1))
   const to = 'range' in question ? question.range[1] : 'prefix' in question && pastAll(question.prefix)
   const next = { range: [`${rows.at(-1)?.key} `, to], limit: rows.length, revision }
-  return `There are more than these ${rows.length}. This query reads on: ${JSON.stringify(next)}`
+  return `The results were limited to ${rows.length}. To continue, run this query: ${JSON.stringify(next)}`
 }
 
 function parseQuestion(positionals: readonly string[]) {
@@ -57,7 +57,7 @@ function parseQuestion(positionals: readonly string[]) {
     json = JSON.parse(text)
   } catch (error) {
     throw new CommandFailure(
-      `${text} is not JSON. Write a query such as '{"prefix":"event:"}', or one of ${exampleNames.join(', ')}.`,
+      `${text} is not valid JSON. Use a query such as '{"prefix":"event:"}', or one of ${exampleNames.join(', ')}.`,
       2,
       {
         cause: error,
@@ -68,8 +68,8 @@ function parseQuestion(positionals: readonly string[]) {
   if (parsed.success && 'range' in parsed.data) checkOrder(parsed.data.range)
   if (parsed.success) return parsed.data
   throw new CommandFailure(
-    `${text} is not a query. Use {"get":KEY}, {"prefix":KEY,"limit":N} or {"range":[FROM,TO],"limit":N}, ` +
-      'N at most 10000, each with an optional "revision".',
+    `${text} is not a valid query. Use {"get":KEY}, {"prefix":KEY,"limit":N} or {"range":[FROM,TO],"limit":N}, ` +
+      'where N is at most 10000. Each can also have a "revision".',
     2,
   )
 }

@@ -9,8 +9,8 @@ const dayMs = 86_400_000
 const filterFlags = [
   ['from', 'from', 'a day such as 2026-11-20'],
   ['until', 'until', 'a day such as 2026-11-20'],
-  ['productionId', 'production', 'a production’s id, as "report by-production" prints it'],
-  ['eventId', 'event', 'an event’s id, such as salt-road-1'],
+  ['productionId', 'production', 'a production id from "report by-production"'],
+  ['eventId', 'event', 'an event id, such as salt-road-1'],
   ['eventType', 'type', 'an event type, such as Concert'],
   ['currency', 'currency', 'a code such as EUR'],
 ] as const

@@ -14,19 +14,19 @@ const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats
 export const reportCommand: Command = {
   usage:
     'NAME [--from DAY --until DAY] [--production ID] [--event ID] [--type NAME] [--currency CODE] [--fail-if-empty]',
-  help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, one value with all rows and
+  help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, a single value with all rows and
 their revision. Amounts are in the currency's smallest unit.
 
 ${reportNames.map(name => `  ${name.padEnd(26)}${booksText.reports[name].question}`).join('\n')}
 
   --from, --until    first and last business day, such as 2026-11-20 (default: first sale to today)
   --production       all dates of a production, by its id; "report by-production" lists the ids
-  --event, --type    one event by its id; one event type. These need --event: ${ofOneEvent.join(', ')}
+  --event, --type    one event (by id) or one event type. These reports need --event: ${ofOneEvent.join(', ')}
   --currency         default: the production's, or else the one with the highest sales
 ${foundHelp}
 
-A business day ends at ${usualDayStart} the next morning by the house's clock, unless the house has set another hour: a sale at
-one in the morning belongs to the day before.
+A business day ends at ${usualDayStart} the next morning in the venue's time zone, unless the venue has set a different
+time. For example, a sale at 1 am belongs to the previous day.
 
 With --json the last line is {"report","revision","currency","rows":[…]}.`,
   options: {
@@ -58,12 +58,12 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
       if (given.eventId)
         return statusOfFound(rows, `Nothing was found for the event "${given.eventId}".`, invocation)
       // Scripts were promised the status of an empty answer, so this is no failure.
-      io.err(`The report ${name} is about one event. Add --event ID; "report by-event" lists the ids.`)
+      io.err(`The report ${name} covers a single event. Add --event ID; "report by-event" lists the ids.`)
       return statusOfFound(rows, undefined, invocation)
     }
     const days = `${given.from ? `from ${filter.from} ` : ''}until ${filter.until}`
     const production = given.productionId ? `the production "${given.productionId}" and ` : ''
-    const sentence = `Nothing was found for ${production}the business days ${days}. Sales after midnight belong to the day before.`
+    const sentence = `Nothing was found for ${production}the business days ${days}. Sales after midnight belong to the previous day.`
     return statusOfFound(rows, sentence, invocation)
   },
 }

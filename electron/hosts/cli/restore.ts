@@ -34,18 +34,20 @@ import { progressLines } from './progress'
 /** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
 export const restoreCommand: Command = {
   usage: 'FILE [--stick-key DIGITS]',
-  help: `Rebuilds the embedded cluster of the data folder from FILE, which \`cli backup\`, the application or etcdctl wrote. A folder
-without a cluster gets one. What was done after the backup comes back when the tills start. The previous data is moved aside,
-never deleted: the output says where. If the restored cluster does not start, the previous data is put back. Close the
-application that uses the folder first. Afterwards, start the existing tills before any new one, so that each keeps its
-number. The exit status is 0 only if the restored data passes every rule.
+  help: `Rebuilds the data folder's embedded cluster from FILE, a backup made by \`cli backup\`, the application or etcdctl. If the
+folder has no cluster, one is created. Changes made after the backup are recovered when the tills start. The previous data
+is never deleted: it is moved to the folder shown in the output, and put back if the restored cluster fails to start. The
+exit status is 0 only if the restored data passes every check.
 
-A till that used another computer's cluster runs the restored one itself from then on, and keeps its number and journals.
-The computer that had the house joins this one when it hears of that.
+Close the application that uses the folder first. Afterwards, start the existing tills before any new ones, so that each
+keeps its number.
 
-  --stick-key DIGITS   opens an encrypted backup from a stick
+If this till used another computer's cluster, it runs the restored cluster itself from then on, and keeps its number and
+journals. The computer that used to host the venue joins this one when it learns of the restore.
 
-With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
+  --stick-key DIGITS   decrypts a backup from a USB drive
+
+With --json the last line is {"ok","revision","keys","bytes"}, which describes the backup.`,
   options: { 'stick-key': { type: 'string' } },
 
   async run(invocation) {
@@ -53,8 +55,8 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
     const given = fileOf('restore', invocation)
     if (flags.endpoints.length > 0)
       throw new CommandFailure(
-        'This command restores only the embedded cluster of a data folder. For a cluster on its own computers, see ' +
-          'etcd.io, “Disaster recovery”, or the page “Backups” of a terminal that uses it.',
+        'This command only restores a data folder’s embedded cluster. For an external cluster, see ' +
+          '“Disaster recovery” on etcd.io, or the Backups page of a till that uses it.',
         2,
       )
     const path = await decrypted(given, invocation)
@@ -64,17 +66,17 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
     const { revision, keys, aside } = await prepare(path, invocation)
     const audited = await withCluster({ ...invocation, isOwn: !saved?.keeper }, async (connection, log) => {
       if (aside !== undefined && !existsSync(aside))
-        throw new CommandFailure('The restored cluster does not start. Nothing was changed.')
+        throw new CommandFailure('The restored cluster failed to start. Nothing was changed.')
       if (saved && !saved.keeper)
         io.err(
-          `This till now runs the house itself. Keep the former cluster (${saved.endpoints.join(', ')}) switched off, or both ` +
-            `will sell the same places. The access to it is kept in ${await putAccessAside(dataDir)}`,
+          `This till now hosts the venue itself. Keep the old cluster (${saved.endpoints.join(', ')}) switched off, or both ` +
+            `will sell the same seats. Its connection settings are saved in ${await putAccessAside(dataDir)}`,
         )
       const folder = saved?.keeper && saved.folder
       const terminalId = await keptIn(
         await chooseOwnDir(connection, { dataDir, folder, log }),
       ).terminalId.read()
-      io.err(`In the restored house this computer is ${terminalId ?? 'a new till'}.`)
+      io.err(`In the restored venue, this computer is ${terminalId ?? 'a new till'}.`)
       // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
       if (terminalId && !(await connection.get(restoreEpochKey)))
         await tellRestored(
@@ -92,7 +94,7 @@ async function decrypted(path: string, { values, flags }: Invocation): Promise<s
   const key = values['stick-key']
   if (path.endsWith(encryptedSuffix) !== (key !== undefined))
     throw new CommandFailure(
-      `A file that ends in ${encryptedSuffix} needs --stick-key, and no other takes it.`,
+      `--stick-key is required for files that end in ${encryptedSuffix}, and cannot be used with other files.`,
       2,
     )
   if (key === undefined) return path
@@ -107,7 +109,7 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
   const claim = await claimDataFolder(dataDir, 'browser')
   if (claim.outcome === 'taken')
     throw new CommandFailure(
-      `The application is running on ${dataDir}. Restore the backup on its Backups page, or close it first.`,
+      `The application is running with ${dataDir}. Restore the backup from its Backups page, or close it first.`,
     )
   try {
     const binary = await obtainEtcd({
@@ -116,14 +118,14 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
       log,
       onProgress: step => io.err(englishOf(step)),
     })
-    io.err('Restoring it to a temporary cluster first, to verify it')
+    io.err('Verifying the backup first by restoring it to a temporary cluster')
     const checked = await checkBackup({ path, binary, namespace, credentials }, log, {
       onProgress: progressLines(io, 'Verifying'),
     })
     const lastDir = join(dataDir, await lastTillFolder(dataDir, (await readAccess(dataDir))?.folder))
     if ((await belongsTo(checked.house, lastDir, log)) === false)
       io.err(
-        `This backup is of another house than the data folder's: ${checked.house.name ?? 'it has no name'}.`,
+        `This backup belongs to a different venue from the one in the data folder: ${checked.house.name ?? 'it has no name'}.`,
       )
     io.err('Restoring it to this data folder')
     const at = new Date()
@@ -138,7 +140,7 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
       await restoreAt(nodeAgent, { path: resolve(path), owed: owed() })
       return undefined
     })
-    if (aside) io.err(`The previous data is kept in ${aside}`)
+    if (aside) io.err(`The previous data is saved in ${aside}`)
     return { ...checked, aside }
   } finally {
     await claim.folder.release()

@@ -26,59 +26,59 @@ export const installedCommands: Commands = {
     load: async () => (await import('./populate')).populateCommand,
   },
   query: {
-    summary: 'reads keys, now or at an earlier revision',
+    summary: 'reads keys at the current or an earlier revision',
     load: async () => (await import('./query')).queryCommand,
   },
   audit: {
-    summary: 'checks that all sales, places and numbers agree',
+    summary: 'checks that all sales, seats and numbers are consistent',
     load: async () => (await import('./audit')).auditCommand,
   },
   backup: {
-    summary: 'saves the whole cluster to a file, and verifies it',
+    summary: 'backs up the whole cluster to a file and verifies it',
     load: async () => (await import('./backup')).backupCommand,
   },
   restore: {
-    summary: 'rebuilds the embedded cluster from such a file',
+    summary: 'rebuilds the embedded cluster from a backup',
     load: async () => (await import('./restore')).restoreCommand,
   },
   invite: {
-    summary: 'prints a code with which another computer joins',
+    summary: 'prints an invitation code for another computer',
     load: async () => (await import('./computers/invite')).inviteCommand,
   },
   computers: {
-    summary: 'lists the computers, and chooses one vote or three',
+    summary: 'lists the computers, or switches between one and three voting nodes',
     load: async () => (await import('./computers/computers')).computersCommand,
   },
   'take-over': {
-    summary: 'makes this computer the main one, when the others are gone',
+    summary: 'fails over to this computer when the others are lost',
     load: async () => (await import('./computers/take-over')).takeOverCommand,
   },
   'new-password': {
-    summary: 'lets an admin in who has forgotten their password',
+    summary: 'resets an admin’s forgotten password',
     load: async () => (await import('./new-password')).newPasswordCommand,
   },
   'api-key': {
-    summary: 'makes a key with which a program calls the API',
+    summary: 'creates an API key',
     load: async () => (await import('./api-key')).apiKeyCommand,
   },
   'check-figures': {
-    summary: 'works the reports out again from the orders, and compares',
+    summary: 'recalculates the reports from the orders and compares the results',
     load: async () => (await import('./check-figures')).checkFiguresCommand,
   },
   report: {
-    summary: 'prints what was sold, by event, day, seller…',
+    summary: 'prints a sales report, such as by event, day or cashier',
     load: async () => (await import('./report')).reportCommand,
   },
   bookings: {
-    summary: 'prints the booking lines for the accountant, as CSV',
+    summary: 'prints journal entries for your accountant as CSV',
     load: async () => (await import('./bookings')).bookingsCommand,
   },
   import: {
-    summary: 'reads a hall’s plan, or TickETCD’s data, from a file',
+    summary: 'imports a list, a seating plan or TickETCD data from a file',
     load: async () => (await import('./transfer')).importCommand,
   },
   export: {
-    summary: 'writes a hall’s plan, or the house in TickETCD’s shape, to a file',
+    summary: 'exports a list, a seating plan or the venue’s data in TickETCD format',
     load: async () => (await import('./transfer')).exportCommand,
   },
   'self-test': {
@@ -93,7 +93,7 @@ const commonOptions = {
   json: { type: 'boolean' },
 } satisfies Options
 
-const commonHelp = `On every command except self-test:
+const commonHelp = `Options for every command except self-test:
   --data-dir DIR     the data folder (default: the application's). Without --endpoints its cluster is used, and
                      started temporarily if it is not running
   --json             the last line of the output is one JSON value
@@ -101,7 +101,7 @@ const commonHelp = `On every command except self-test:
   --version          prints the version
 ${accessHelp}
 
-Exit status: 0 done; 1 it could not be done, or a check failed; 2 asked wrongly.`
+Exit status: 0 success; 1 the command or a check failed; 2 usage error.`
 
 /** Runs `args` as typed after `npm run cli --`. @returns the exit status. */
 export async function runCli(
@@ -153,14 +153,14 @@ function commandNamed(name: string, commands: Commands): Promise<Command | Stand
   const entry = Object.hasOwn(commands, name) ? commands[name] : undefined
   if (entry) return entry.load()
   const problem = name.startsWith('-')
-    ? `A command comes first, not "${name}"`
+    ? `The first argument must be a command, not "${name}"`
     : `There is no command "${name}"`
   throw new CommandFailure(`${problem}. The commands are ${Object.keys(commands).join(', ')}.`, 2)
 }
 
 function overview(commands: Commands): string {
   const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(14)}${summary}`)
-  return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\nFor one command: ${cliCommand()} help COMMAND\n\n${commonHelp}`
+  return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\nFor help with a command: ${cliCommand()} help COMMAND\n\n${commonHelp}`
 }
 
 function parse(args: string[], options: Options, name: string) {
@@ -192,14 +192,14 @@ function asFailure(error: unknown): CommandFailure | undefined {
   if (error.reason === 'no-space') return new CommandFailure(storeIsFull)
   if (error.reason === 'compacted')
     return new CommandFailure(
-      'The cluster no longer keeps that revision. If you named none, room was made meanwhile: run the command again.',
+      'That revision has been compacted. If you did not specify one, the cluster was compacted while the command was running, so run it again.',
     )
   if (error.message.includes('future revision'))
     return new CommandFailure('The cluster has not reached that revision yet.')
   return new CommandFailure(
     error.kind === 'refused'
-      ? `The cluster refused: ${error.message}.`
-      : `The cluster did not answer: ${error.message}.`,
+      ? `The cluster refused the request: ${error.message}.`
+      : `The cluster is unreachable: ${error.message}.`,
   )
 }
 

@@ -33,7 +33,7 @@ export function keepDrawn(
   /** One breakdown may cause several events, and counts once. */
   function brokeDown(reason: string): void {
     if (nextTry || window.isDestroyed()) return
-    log.error({ 'event.action': 'page-broke-down', 'event.reason': reason }, 'a page broke down')
+    log.error({ 'event.action': 'page-broke-down', 'event.reason': reason }, 'a page crashed')
     const now = performance.now()
     recent = [...recent.filter(at => now - at < breakdowns.withinMs), now]
     clearTimeout(late)

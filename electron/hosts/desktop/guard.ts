@@ -40,7 +40,7 @@ function guardPage(
   const denied = (what: string, url: string) => {
     log.warn(
       { 'event.action': 'page-denied', 'event.reason': what, 'url.full': url },
-      'refused what a page tried to open',
+      'blocked something that a page tried to open',
     )
     const message = desktopText().noOtherAddresses
     void tell(contents, { message, detail: url.slice(0, 300) })

@@ -15,7 +15,7 @@ import { atEnd, end, isEnding } from './ending'
  */
 export function giveUpWindows(why: string, browserHost: readonly string[], log: Log): void {
   if (isEnding()) return
-  log.error({ 'event.action': 'no-window', 'event.reason': why }, 'no window can be drawn')
+  log.error({ 'event.action': 'no-window', 'event.reason': why }, 'cannot display a window')
   process.stderr.write(`${why}\n`)
   if (!process.connected) atEnd(() => startInstead(browserHost))
   end(noWindowStatus)

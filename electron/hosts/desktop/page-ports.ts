@@ -10,7 +10,7 @@ export function handOutPorts(servePage: (port: PagePort) => void, log: Log): voi
     if (!isFromOurPage(event)) {
       log.warn(
         { 'event.action': 'port-denied', 'url.full': event.senderFrame?.url },
-        'refused a connection from a page that is not ours',
+        'refused a connection from an untrusted page',
       )
       return
     }

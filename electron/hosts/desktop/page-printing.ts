@@ -12,7 +12,7 @@ export function printPages(isOurs: (url: string) => boolean, log: Log): void {
       if (isFromOurPage(event, isOurs)) return work(event.sender, log, heading)
       log.warn(
         { 'event.action': 'pdf-denied', 'url.full': event.senderFrame?.url },
-        'refused to print for a page that is not ours',
+        'refused to print for an untrusted page',
       )
       return undefined
     })

@@ -40,7 +40,7 @@ export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log):
     try {
       writeFileSync(pathIn(dataDir), JSON.stringify(value))
     } catch (error) {
-      log.warn({ 'event.action': 'window-place-lost', err: error }, 'could not save where the window stood')
+      log.warn({ 'event.action': 'window-place-lost', err: error }, 'could not save the window position')
     }
   }
   window.on('close', save)

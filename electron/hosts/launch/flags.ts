@@ -27,13 +27,13 @@ export interface Flags {
 }
 
 export const USAGE = `${startCommand()} [flags]
-  --headless         no window: prints {"url","endpoints"} and runs until it is ended
-  --window           the audience's window on the full screen, for a machine in the foyer
-  --data-dir DIR     where this terminal keeps its data
-  --port N           the port on 127.0.0.1; by default the last one, or a free one
-  --join CODE        joins the house that made this code; later starts need no flag
-  --demo             fills an empty cluster with the demonstration house
-  --nodes N          nodes of the embedded cluster: 1, 3 or 5; 3 unless told
+  --headless         prints {"url","endpoints"} and runs without a window until it is stopped
+  --window           runs the kiosk in full screen, for a computer in the foyer
+  --data-dir DIR     where this till stores its data
+  --port N           the port on 127.0.0.1 (default: the last one used, or any available port)
+  --join CODE        joins the venue that issued this invitation code; only needed once
+  --demo             loads the demo venue into an empty cluster
+  --nodes N          the number of nodes in the embedded cluster: 1, 3 or 5 (default: 3)
   --version          prints the version
   --help             shows this help
 
@@ -109,11 +109,12 @@ function nodesOf(text: string): Flags['nodes'] {
 }
 
 function codeIn(text: string, { endpoints }: ClusterAccess): string {
-  if (endpoints.length > 0)
-    throw new FlagFailure('--join and --endpoints each name a cluster: give only one.')
+  if (endpoints.length > 0) throw new FlagFailure('--join and --endpoints cannot be used together.')
   const read = readCode(text)
   if ('invitation' in read) return text
   const problem =
-    'wrongGroup' in read ? `group ${read.wrongGroup} has a mistake` : 'it needs eight groups of five'
-  throw new FlagFailure(`--join takes the code of an invitation: ${problem}.`)
+    'wrongGroup' in read
+      ? `group ${read.wrongGroup} contains a typing error`
+      : 'it must have eight groups of five characters'
+  throw new FlagFailure(`--join takes an invitation code: ${problem}.`)
 }

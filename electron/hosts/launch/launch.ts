@@ -63,13 +63,13 @@ export async function launch(
     const record = await claim.found(PATIENCE_MS, flags.headless ? 'endpoints' : 'address')
     if (record === 'silent')
       throw new Error(
-        `Process ${claim.holder.pid} is using ${flags.dataDir} but does not respond: end it, then start again.`,
+        `Process ${claim.holder.pid} is using ${flags.dataDir} but is not responding. Stop it, then try again.`,
       )
     if (record === 'ended') continue
     refuseOtherPages(record, flags)
     if (flags.join && !(await hasJoinedWith(flags.dataDir, flags.join)))
       throw new Error(
-        `Process ${record.pid} is using ${flags.dataDir}: end it, then start with --join again.`,
+        `Process ${record.pid} is using ${flags.dataDir}. Stop it, then start with --join again.`,
       )
     return { outcome: 'running', record }
   }
@@ -79,7 +79,7 @@ export async function launch(
 export function refuseOtherPages({ pid, isWindow = false }: RunRecord, { dataDir, window }: Flags): void {
   if (isWindow === window) return
   throw new Error(
-    `Process ${pid} is using ${dataDir} ${isWindow ? 'with' : 'without'} --window: end it, then start again.`,
+    `Process ${pid} is using ${dataDir} ${isWindow ? 'with' : 'without'} --window. Stop it, then try again.`,
   )
 }
 
@@ -121,7 +121,7 @@ async function launchIn(
         folder.publish({ endpoints: [...endpoints], namespace }).catch((error: unknown) => {
           log.warn(
             { 'event.action': 'endpoints-not-published', err: error },
-            'could not save where the cluster is; commands will not find it',
+            'could not save the cluster’s address; commands will not be able to find it',
           )
         })
       }
@@ -157,7 +157,7 @@ async function launchIn(
 function crashWithLog(log: Log, closeLog: () => Promise<void>): void {
   process.once('uncaughtException', async error => {
     process.stderr.write(`${error.stack ?? error.message}\n`)
-    log.error({ 'event.action': 'host-crashed', err: error }, 'the application stops because of a bug')
+    log.error({ 'event.action': 'host-crashed', err: error }, 'the application is stopping because of a bug')
     await closeLog()
     process.exit(1)
   })

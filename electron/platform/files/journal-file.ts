@@ -100,7 +100,7 @@ export async function* linesOf<Line>(path: string, log?: Log, start = 0): AsyncG
           'file.line': number,
           ...(start > 0 && { 'file.offset': start }),
         },
-        'a line of a journal cannot be read and is left out',
+        'skipped an unreadable line in a journal',
       )
       continue
     }
@@ -124,6 +124,9 @@ export async function cutTornLine(path: string, log: Log): Promise<void> {
   let torn: { bytes: Buffer; start: number } | undefined
   for await (torn of linesBackwards(path)) break
   if (!torn?.bytes.length) return
-  log.warn({ 'event.action': 'journal-torn-line', 'file.path': path }, 'cut a torn line off a journal')
+  log.warn(
+    { 'event.action': 'journal-torn-line', 'file.path': path },
+    'removed an incomplete line from the end of a journal',
+  )
   await truncate(path, torn.start)
 }

@@ -52,7 +52,7 @@ describe.skipIf(process.platform === 'win32')('what Electron says (Windows runs 
 
   it('comes twice if the cause is unknown, because of the try without the graphics card', async () => {
     expect(await afterSaying(['Something else'], 3)).toEqual({
-      outcome: expect.stringMatching(/^Electron ended with status 3\./),
+      outcome: expect.stringMatching(/^Electron exited with status 3\./),
       shown: ['Something else', expect.stringContaining('without the graphics card'), 'Something else'],
     })
   })

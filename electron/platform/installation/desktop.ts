@@ -37,7 +37,7 @@ export async function runDesktop(
   const known = knownCause(outcome.said, sandboxRemedy)
   if (known) return known
   if (all.includes('--disable-gpu'))
-    return `${outcome.how} For the desktop window, fix the error above, and start again.`
+    return `${outcome.how} For the desktop window, fix the error above and start again.`
   process.stderr.write(`${outcome.how} Trying again without the graphics card.\n`)
   return runDesktop(program, ['--disable-gpu', ...args], sandboxRemedy)
 }
@@ -45,11 +45,11 @@ export async function runDesktop(
 function knownCause(said: string, sandboxRemedy: string): string | undefined {
   const [, library] = /error while loading shared libraries: ([^:\s]+)/.exec(said) ?? []
   if (library)
-    return `The library ${library} is missing. For the desktop window, install the package that has it.`
+    return `The library ${library} is missing. For the desktop window, install the package that provides it.`
   if (/FATAL.*(sandbox|namespace)|Failed to move to new namespace/i.test(said))
     return `This system restricts Chromium's sandbox, as Ubuntu 24.04 does. For the desktop window, ${sandboxRemedy}`
   if (said.includes('Missing X server'))
-    return 'The display that DISPLAY names does not answer. For the desktop window, start from a graphical desktop.'
+    return 'The display set in DISPLAY is not responding. For the desktop window, start from a graphical desktop.'
   return undefined
 }
 
@@ -72,7 +72,7 @@ async function tryDesktop(program: string, args: readonly string[]): Promise<num
     const said = (await lastWords?.()) ?? ''
     const hasFailed = status === noWindowStatus || (status !== 0 && !wasUp)
     return hasFailed && !wasStopped
-      ? { how: `Electron ended with ${signal ?? `status ${status}`}.`, said }
+      ? { how: `Electron exited with ${signal ?? `status ${status}`}.`, said }
       : status
   } catch (error) {
     return { how: `Electron cannot be run: ${(error as Error).message}.`, said: '' }

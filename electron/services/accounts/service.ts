@@ -146,7 +146,7 @@ export function createAccounts(options: AccountsOptions): Accounts {
         .catch((err: unknown) =>
           options.log.warn(
             { 'event.action': 'mail-not-queued', err },
-            'a new password was not told by e-mail',
+            'could not send the password change email',
           ),
         )
     },

@@ -47,7 +47,7 @@ export function createTally({
         due.delete(counted)
       }
     } catch (error) {
-      log.warn({ 'event.action': 'api-calls-not-recorded', err: error }, 'could not record calls of the API')
+      log.warn({ 'event.action': 'api-calls-not-recorded', err: error }, 'could not record API usage')
     }
   }
 

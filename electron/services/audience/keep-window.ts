@@ -34,7 +34,7 @@ export function keepWindow(till: Omit<AudienceParts, 'pauses'>): () => Promise<A
         if (!signal.aborted)
           log.warn(
             { 'event.action': 'expiry-not-done', err },
-            'guests’ reservations stay until they are needed',
+            'customers’ reservations will remain until their seats are needed',
           )
       })
   return async () => {

@@ -32,7 +32,7 @@ async function mail(parts: AudienceParts, order: Order, occasion: string): Promi
 export const confirmByMail = (parts: AudienceParts, order: Order): Promise<string | undefined> =>
   mail(parts, order, 'reserved').catch((err: unknown) => {
     if (!isRefusal(err, 'NO_MAIL_ADDRESS'))
-      parts.log.warn({ 'event.action': 'mail-not-queued', err }, 'a reservation was not confirmed by e-mail')
+      parts.log.warn({ 'event.action': 'mail-not-queued', err }, 'could not email a reservation confirmation')
     return undefined
   })
 

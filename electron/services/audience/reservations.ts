@@ -53,7 +53,10 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
 
   function warn(err: unknown) {
     if (!signal.aborted)
-      log.warn({ 'event.action': 'expiry-not-done', err }, 'a guest’s reservation stays until it is needed')
+      log.warn(
+        { 'event.action': 'expiry-not-done', err },
+        'a customer’s reservation will remain until its seats are needed',
+      )
   }
 
   const lookLater = (key: string, isDue: boolean) =>

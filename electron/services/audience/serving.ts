@@ -65,7 +65,10 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
       await leaveToCounter(terminal, orderId, 'card-unknown')
     } catch (err) {
       if (isRefusal(err, 'ASK_AT_COUNTER')) return giveUp(sale, err)
-      log.warn({ 'event.action': 'pickup-failed', 'order.id': orderId, err }, 'left an order to the counter')
+      log.warn(
+        { 'event.action': 'pickup-failed', 'order.id': orderId, err },
+        'passed an order to the counter',
+      )
       later(orderId, () => clearUp(parts, orderId))
     }
     return { is: order.status === 'sold' ? 'at-counter' : 'unknown', order: shownOrder(parts, order) }
@@ -98,7 +101,7 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
         if (!signal.aborted)
           log.error(
             { 'event.action': 'pickup-left', 'order.id': orderId, err },
-            'the next start ends this sale',
+            'this sale will be ended at the next start',
           )
       })
       .finally(() => clearing.delete(orderId))

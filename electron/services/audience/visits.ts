@@ -32,7 +32,7 @@ export function createVisits(
   /** The visits without a connection, the longest away first, each with what stops its timer. */
   const away = new Map<Attended, () => void>()
   const warn = (err: unknown) =>
-    log.warn({ 'event.action': 'visit-not-ended', err }, 'a guest’s basket stays until its deadline')
+    log.warn({ 'event.action': 'visit-not-ended', err }, 'a customer’s basket will remain until it expires')
 
   function stopWaiting(one: Attended) {
     away.get(one)?.()

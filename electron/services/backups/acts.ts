@@ -170,7 +170,7 @@ export function createActs(options: ActsOptions) {
         ).catch((error: unknown) =>
           log.warn(
             { 'event.action': 'backup-failed', err: error },
-            'could not back up the present data; restoring without it',
+            'could not back up the current data; restoring anyway',
           ),
         )
       const isListed = folder === way.folder && backup.ownerId !== undefined

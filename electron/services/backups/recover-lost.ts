@@ -47,7 +47,10 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
         return { ...(await described(options, loss)), obstacle: err.data }
       if (err instanceof ClusterFailure && err.kind !== 'refused') throw err
       if (!isRefusal(err, 'EDITED_MEANWHILE'))
-        log.warn({ 'event.action': 'lost-sale-kept', err }, 'a lost sale could not be recovered by itself')
+        log.warn(
+          { 'event.action': 'lost-sale-kept', err },
+          'a lost sale could not be recovered automatically',
+        )
       return described(options, loss)
     }
   }
@@ -74,7 +77,7 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
   })
   const looking = backgroundJob(options, {
     name: 'lost-orders',
-    does: 'look which lost sales can come back',
+    does: 'check which lost sales can be recovered',
     everyMs: 60_000,
     againMs: 2_000,
     atOnce: true,

@@ -106,7 +106,7 @@ export function createRescue(options: RescueOptions): Rescue {
     } catch (error) {
       log.warn(
         { 'event.action': 'node-damaged', 'service.node.name': name, err: error },
-        'the data of a node does not start',
+        'a node failed to start from its data',
       )
       return false
     }

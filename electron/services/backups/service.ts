@@ -184,7 +184,7 @@ export function createBackups(
     announce().catch((error: unknown) => {
       log.info(
         { 'event.action': 'last-backup-not-told', err: error },
-        'could not tell the other tills of the last good backup; will try again',
+        'could not notify the other tills of the last good backup; will try again',
       )
     })
   }
@@ -228,7 +228,7 @@ export function createBackups(
         await work({ by, folder: folder(), mountPoint: await mountPoint(), signal: closing.signal, onStep })
       } catch (error) {
         if (!closing.signal.aborted)
-          log.warn({ 'event.action': 'backup-failed', err: error }, `a ${kind} came to nothing`)
+          log.warn({ 'event.action': 'backup-failed', err: error }, `a ${kind} did not complete`)
         if (kind === 'restore') restoring = { is: 'failed', ...problemOf(error) }
         fail(error)
       }
@@ -250,7 +250,7 @@ export function createBackups(
 
   const schedule = backgroundJob(options, {
     name: 'backup-schedule',
-    does: 'take a backup that is due, or tell the other tills of the last one',
+    does: 'take a scheduled backup or notify the other tills of the last one',
     everyMs: 10_000,
     async work() {
       const due = nextAt()
@@ -266,7 +266,7 @@ export function createBackups(
       if (!closing.signal.aborted)
         log.error(
           { 'event.action': 'restore-unfinished', err: error },
-          'could not finish a restore; the next start will',
+          'could not finish a restore; it will be finished at the next start',
         )
     })
   if (home.nodes || home.nodeAgent) finishRestore()
@@ -311,7 +311,7 @@ export function createBackups(
     recovering,
     backUp,
     toStick: ({ username: by }, { folder: typed }) =>
-      orRefused(log, 'write a backup to the stick', () => {
+      orRefused(log, 'write a backup to the USB drive', () => {
         const request = { by, folder: readTypedPath(typed), backupFolder: folder() }
         return writeToStick(options, request, () => freshBackup(by))
       }),

@@ -72,7 +72,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   const failed = (err: unknown) =>
     log.error(
       { 'event.action': 'card-terminal-failed', err },
-      'could not note what a card terminal did or owes',
+      'could not record a card terminal’s transaction or pending refund',
     )
   const record = (entries: Entry[]) =>
     void recordDays(options, entries, closing.signal).catch(error => closing.signal.aborted || failed(error))

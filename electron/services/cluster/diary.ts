@@ -139,7 +139,7 @@ export class Diary {
       .catch((error: unknown) => {
         log.warn(
           { 'event.action': 'diary-not-written', err: error },
-          'could not save what happened to the cluster; the next start will not know it',
+          'could not save the cluster’s history; it will be missing after a restart',
         )
       })
   }

@@ -12,7 +12,7 @@ export function keepWhole(
   let isDue = true
   return backgroundJob(options, {
     name: 'keep-whole',
-    does: 'make the cluster whole',
+    does: 'repair the cluster',
     everyMs: 2_000,
     atOnce: true,
     async work() {

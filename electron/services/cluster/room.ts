@@ -46,12 +46,12 @@ export function resumeWithRoom(
   const { connection, health, log } = options
   return backgroundJob(options, {
     name: 'resume-with-room',
-    does: 'look whether the full cluster has room again',
+    does: 'check whether the full cluster has space again',
     everyMs: 2_000,
     async work() {
       if (!health.mayMaintain || !saysFull(health.nodes) || !(await resumeIfRoom(connection))) return
       await health.refresh()
-      log.info({ 'event.action': 'room-again' }, 'the cluster has room again, so its alarm was cleared')
+      log.info({ 'event.action': 'room-again' }, 'the cluster has space again, so its alarm was cleared')
     },
   })
 }

@@ -90,7 +90,7 @@ export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'lo
   const { replica, clock } = options
   const keeping = backgroundJob(options, {
     name: 'shelving',
-    does: 'shelve the events that are long over',
+    does: 'archive old events',
     everyMs: { least: 20_000, most: 40_000 },
     againMs: 5_000,
     work: async () => ((await shelve(options, clock.now())) ? 3_600_000 : 200),

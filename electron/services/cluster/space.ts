@@ -40,7 +40,7 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
       kept = []
       log.warn(
         { 'event.action': 'fillings-unreadable', err: error },
-        'could not read how full the cluster was; its growth is measured from now on',
+        'could not read the storage history; growth will be measured from now on',
       )
     },
   )
@@ -55,7 +55,7 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
     fillings.write(next).catch((error: unknown) => {
       log.warn(
         { 'event.action': 'fillings-not-written', err: error },
-        'could not save how full the cluster is; the next start measures its growth anew',
+        'could not save the storage history; growth will be measured afresh after a restart',
       )
     })
   }

@@ -65,7 +65,7 @@ export function createTasks(options: TaskOptions): Tasks {
       await replaceLeftOut(local, connection.care).finally(endTurn)
       log.info(
         { 'event.action': 'cluster-made-whole', 'service.node.name': names },
-        'replaced nodes that had lost their data, and removed what a change that was cut short had left',
+        'replaced nodes that had lost their data, and cleaned up after an interrupted change',
       )
     },
     async begin({ username }, task) {
@@ -86,7 +86,7 @@ export function createTasks(options: TaskOptions): Tasks {
       tell({})
       log.info(
         { 'event.action': `cluster-${task.task}`, 'user.name': username },
-        'began a task with the cluster',
+        'started a cluster maintenance task',
       )
       const calledOff = new AbortController()
       callOff = () => calledOff.abort(new MessageError(coded.cluster.calledOff()))
@@ -97,7 +97,7 @@ export function createTasks(options: TaskOptions): Tasks {
           (error: unknown) => {
             log.error(
               { 'event.action': `cluster-${task.task}-failed`, err: error },
-              'a task with the cluster failed',
+              'a cluster maintenance task failed',
             )
             tell({ phase: 'failed', problem: problemSentence(error) })
           },

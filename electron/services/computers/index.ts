@@ -18,7 +18,7 @@ export const computersCapability = capability({
     return [
       backgroundJob(terminal, {
         name: 'standstill-notes',
-        does: 'note what this computer must know when the others are silent',
+        does: 'save the information this computer needs when the others are unreachable',
         everyMs: 2_000,
         atOnce: true,
         async work() {

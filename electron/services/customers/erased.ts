@@ -118,7 +118,7 @@ export function afterErasures(
   })
   const forgetting = backgroundJob(parts, {
     name: 'journal-erasure',
-    does: 'take erased people out of a journal',
+    does: 'remove erased customers from a journal',
     everyMs: Number.POSITIVE_INFINITY,
     againMs: 5_000,
     atOnce: true,

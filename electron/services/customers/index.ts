@@ -35,7 +35,7 @@ export const customersCapability = capability({
       { clock, log },
       {
         name: 'merges',
-        does: 'finish the merges of earlier releases',
+        does: 'finish merges started by earlier releases',
         everyMs: { least: 2_000, most: 4_000 },
         againMs: 60_000,
         atOnce: true,
@@ -46,7 +46,7 @@ export const customersCapability = capability({
       { clock, log },
       {
         name: 'retention',
-        does: 'erase the names whose time is over',
+        does: 'erase names whose retention period has ended',
         everyMs: 30 * 60_000,
         work: async signal => void (await customers.eraseDue({ username: terminalId }, signal)),
       },

@@ -47,7 +47,7 @@ export function createRetention(parts: Parts): Retaining {
     if (error instanceof ClusterFailure) throw error
     log.warn(
       { 'event.action': 'retention-skipped', err: error },
-      'could not erase one customer or order; going on with the others',
+      'could not erase a customer or order; continuing with the others',
     )
   }
 

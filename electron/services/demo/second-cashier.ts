@@ -55,7 +55,7 @@ export function createSecondCashier(options: Options): SecondCashier {
       })
       .catch((err: unknown) => {
         if (signal.aborted) return
-        log.error({ 'event.action': 'second-cashier-failed', err }, 'the second cashier cannot go on')
+        log.error({ 'event.action': 'second-cashier-failed', err }, 'the second cashier cannot continue')
         stop('failed')
       })
   }

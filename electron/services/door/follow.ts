@@ -184,7 +184,7 @@ export function followCluster(options: FollowOptions): BackgroundJob {
   const stopListening = replica.onChange(take)
   return backgroundJob(options, {
     name: 'door-list',
-    does: 'renew the door’s list',
+    does: 'refresh the door list',
     everyMs: 1_000,
     work: renew,
     onClose() {

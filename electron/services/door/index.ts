@@ -19,7 +19,7 @@ export const doorCapability = capability({
     running.atEnd(() => door.connect(undefined))
     selling.onDone(done => {
       admitSale(door, done).catch((err: unknown) =>
-        log.error({ 'event.action': 'sale-not-admitted', err }, 'could not count a sale as in'),
+        log.error({ 'event.action': 'sale-not-admitted', err }, 'could not mark a sale as admitted'),
       )
     })
     return { doorBackgroundJobs: [followCluster(terminal), link.handingIn] }

@@ -88,7 +88,7 @@ export function createLink(
 
   const handingIn = backgroundJob(terminal, {
     name: 'door-scans',
-    does: 'hand in the door’s scans',
+    does: 'upload the door scans',
     everyMs: 1_000,
     atOnce: true,
     async work(signal) {

@@ -36,7 +36,7 @@ export async function openDoor(options: DoorOptions): Promise<Door> {
   const { ownDir, clock, log, running, servePhones = noPhones, waitMs = 50 } = options
   const listPath = join(ownDir, 'door-list.ndjson')
   const complain = (err: unknown) =>
-    log.warn({ 'event.action': 'door-list-not-kept', err }, 'could not keep the door’s list on the disk')
+    log.warn({ 'event.action': 'door-list-not-kept', err }, 'could not save the door list to disk')
   const list = new DoorList(clock)
   await readList(listPath, list, log).catch(complain)
   const own = running.add(await openOwnScans(join(ownDir, 'door-scans.ndjson'), list, options))

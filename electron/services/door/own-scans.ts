@@ -36,7 +36,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
   const byEntry = new Map<string, Passage[]>()
   let file: Promise<JournalFile<Line>> | undefined
   const complain = (err: unknown) =>
-    log.error({ 'event.action': 'door-scans-not-kept', err }, 'could not keep the door’s scans on the disk')
+    log.error({ 'event.action': 'door-scans-not-kept', err }, 'could not save the door scans to disk')
 
   function remember(line: Line): void {
     const { passage } = line.scan

@@ -37,7 +37,7 @@ export type KeptPost = Awaited<ReturnType<typeof keepPost>>
 /** How this till's door is set tonight, and its phones. Both outlast a restart, and end in the morning. */
 export async function keepPost(path: string, { list, listen, onChange, log }: PostOptions) {
   const complain = (err: unknown) =>
-    void log.warn({ 'event.action': 'door-not-kept', err }, 'could not keep how the door is set')
+    void log.warn({ 'event.action': 'door-not-kept', err }, 'could not save the door settings')
   let kept = (await readJsonFile(path, z.object({ post: post.optional() })).catch(complain))?.post
   let listener: Phones | undefined
   let turn = Promise.resolve()

@@ -43,7 +43,7 @@ it('gives no number again on a new computer, whose id a dead till had, and names
   await Promise.all([first.stop(), late.stop()])
 
   await venue.replaceBy(backup)
-  expect(await auditOf(venue)).toMatch(/No rule is broken[\s\S]* T01 has not reported/)
+  expect(await auditOf(venue)).toMatch(/No violations were found[\s\S]* T01 has not reported/)
   const fresh = await venue.start('new')
   const { page } = fresh
   // T02 is the web shop's terminal, in the process of T01.
@@ -97,7 +97,7 @@ it('asks nothing with all tills on, and once after each restore without one', as
   await oneShift(south.page, 1)
   await venue.restore(backup)
   expect(await oneShift(page, 2)).toMatchObject({ z: 2, shift: { number: 3 } })
-  await expect.poll(() => auditOf(venue), untilRecovered).toContain('Every rule holds')
+  await expect.poll(() => auditOf(venue), untilRecovered).toContain('All checks passed')
 
   const shift = await openShift(page, 2, 10_00)
   await south.stop()
@@ -152,7 +152,7 @@ it('marks the shift of a dead till as from the backup, and asks each new till fo
   expect(Object.keys(closing.lastNumbers?.tills ?? {})).toEqual(['T11'])
   expect((await oneShift(page, 1)).shift.restoredWithout).toBeUndefined()
   expect(await auditOf(venue)).toMatch(
-    /No rule is broken.*Cash movement 2 is missing.*The latest orders, receipts and invoices from T01/s,
+    /No violations were found.*Cash movement 2 is missing.*The latest orders, receipts and invoices from T01/s,
   )
 
   expect((await drawersWhen(other.page, state => !state.asksPaperOf)).asksOwnPaperOf).toEqual(['T01'])

@@ -81,7 +81,10 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
       .catch((error: unknown) => {
         if (closing.signal.aborted) return
         const fields = { 'event.action': 'count-failed', err: error }
-        log.error(fields, 'could not close a shift with its provisional count; the next start tries again')
+        log.error(
+          fields,
+          'could not close a shift with its provisional count; will try again at the next start',
+        )
       })
   for (const count of waiting) send(count)
 

@@ -43,10 +43,7 @@ export function createLogs(options: LogsOptions): Logs {
     close: replica.onChange(({ logQuestions }) => {
       for (const { question, leaseId } of logQuestions)
         answer(question, leaseId).catch((err: unknown) =>
-          log.warn(
-            { 'event.action': 'log-not-shared', err },
-            'could not send lines of the log to another till',
-          ),
+          log.warn({ 'event.action': 'log-not-shared', err }, 'could not send log lines to another till'),
         )
     }),
 

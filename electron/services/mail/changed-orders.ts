@@ -57,7 +57,10 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
 
   return (done: DoneStep): void =>
     void after(done).catch((err: unknown) =>
-      log.warn({ 'event.action': 'mail-not-queued', err }, 'a guest was not told of a change to their order'),
+      log.warn(
+        { 'event.action': 'mail-not-queued', err },
+        'a customer was not notified of a change to their order',
+      ),
     )
 }
 

@@ -47,10 +47,7 @@ export async function deliver(
   if (!modRevision) return undefined
 
   const end = await attempt(courier, server, { value, modRevision }, reader).catch((error: unknown): End => {
-    log.warn(
-      { 'event.action': 'mail-not-written', err: error },
-      'could not prepare an e-mail; will try again',
-    )
+    log.warn({ 'event.action': 'mail-not-written', err: error }, 'could not prepare an email; will try again')
     const answer = oneLine(error instanceof Error ? error.message : String(error))
     return { state: 'waiting', problem: { cause: 'unwritable', answer } }
   })
@@ -60,7 +57,7 @@ export async function deliver(
     'labels.state': end.state,
     'labels.cause': end.problem?.cause,
   }
-  log.info({ 'event.action': 'mail-tried', ...labels }, 'tried to send an e-mail')
+  log.info({ 'event.action': 'mail-tried', ...labels }, 'tried to send an email')
 
   // The other tills must see the stop before they see that the message waits again.
   const stopMs =

@@ -24,7 +24,7 @@ export const mailOtherDate =
       // The guest has the new tickets either way.
       options.log.warn(
         { 'event.action': 'mail-not-queued', err },
-        'the tickets for another date were not mailed',
+        'the tickets for a new date were not emailed',
       )
     }
   }

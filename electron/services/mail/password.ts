@@ -45,7 +45,7 @@ export function keepPassword(options: PasswordOptions) {
   let known = watched()
   const telling = backgroundJob(options, {
     name: 'mail-password',
-    does: 'look after the mail server’s password',
+    does: 'maintain the mail server password',
     everyMs: Number.POSITIVE_INFINITY,
     againMs: 30_000,
     atOnce: true,

@@ -131,7 +131,7 @@ export function keepSending(options: Options, onSent: () => void) {
   })
   const sending = backgroundJob(options, {
     name: 'outbox',
-    does: 'work on the outbox',
+    does: 'process the outbox',
     everyMs: restMs,
     atOnce: true,
     work: async () => Math.min(Math.max((await round()) - clock.now(), 0), longestSleepMs),

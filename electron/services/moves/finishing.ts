@@ -40,7 +40,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
       untilDone(eventId)
         .catch((error: unknown) => {
           if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
-          log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving guests; will continue')
+          log.info({ 'event.action': 'move-stopped', err: error }, 'stopped moving customers; will continue')
         })
         .finally(() => running.delete(eventId))
     running.set(eventId, run)
@@ -60,7 +60,10 @@ export function createFinishing(options: FinishingOptions): Finishing {
     closed = true
   }
   const everyMs = { least: 2_000, most: 5_000 }
-  return { ...backgroundJob(options, { name: 'move', does: 'move guests', everyMs, work, onClose }), finish }
+  return {
+    ...backgroundJob(options, { name: 'move', does: 'move customers', everyMs, work, onClose }),
+    finish,
+  }
 }
 
 /**

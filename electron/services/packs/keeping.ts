@@ -47,7 +47,7 @@ export function keepPacks(
 
   const keeping = backgroundJob(parts, {
     name: 'packs',
-    does: 'save the emergency packs',
+    does: 'save the offline packs',
     everyMs,
     async work(signal) {
       const [began, done] = [clock.monotonic(), fresh]

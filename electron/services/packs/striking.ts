@@ -17,7 +17,7 @@ export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Prom
   })
   const striking = backgroundJob(parts, {
     name: 'pack-seats',
-    does: 'strike sold seats from the emergency packs',
+    does: 'remove sold seats from the offline packs',
     everyMs: Number.POSITIVE_INFINITY,
     againMs: pause.leastMs,
     atOnce: true,

@@ -92,7 +92,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
       spool
         .add(job, { kick: false })
         .catch((err: unknown) =>
-          log.error({ 'event.action': 'print-failed', err }, 'could not print a paper'),
+          log.error({ 'event.action': 'print-failed', err }, 'could not print a document'),
         )
     },
 

@@ -51,7 +51,7 @@ export function keepPromoterPages(
   return {
     ...backgroundJob(options, {
       name: 'organiser-pages',
-      does: 'queue an organiser’s page',
+      does: 'queue a promoter’s page',
       everyMs: 60_000,
       work,
       onClose,

@@ -131,7 +131,7 @@ function later({ signal, log }: QuotaOptions, orderId: string, work: () => Promi
     if (!signal.aborted)
       log.error(
         { 'event.action': 'quota-lost', 'order.id': orderId, err },
-        'places of a quota stay in a basket until it runs out',
+        'seats from an allocation will remain in a basket until it expires',
       )
   })
 }

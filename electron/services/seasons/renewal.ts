@@ -214,7 +214,7 @@ export function endRenewals(parts: Parts): BackgroundJob {
   }
   return backgroundJob(parts, {
     name: 'renewals',
-    does: 'release what was not renewed',
+    does: 'release seats that were not renewed',
     everyMs: { least: 2_000, most: 5_000 },
     work,
   })

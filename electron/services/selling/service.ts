@@ -140,7 +140,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
         const receipt = await sales.settle(orderId)
         log.info(
           { 'event.action': 'sale-recovered', 'order.id': orderId, 'order.made': receipt !== undefined },
-          'found out what became of a sale',
+          'determined the outcome of a sale',
         )
       })
     await steps.recoverSteps()

@@ -46,7 +46,10 @@ export async function createSigning(options: TerminalParts): Promise<Signing> {
   const wake = () => {
     if (!hasSigned) return
     signNew().catch((err: unknown) =>
-      log.warn({ 'event.action': 'signing-failed', err }, 'could not sign; the next receipt tries again'),
+      log.warn(
+        { 'event.action': 'signing-failed', err },
+        'could not sign; will try again with the next receipt',
+      ),
     )
   }
 

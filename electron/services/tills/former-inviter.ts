@@ -17,7 +17,7 @@ export function callFormerInviter(
   const { computer, invitations, ownDir, terminalId } = terminal
   return backgroundJob(terminal, {
     name: 'former-inviter',
-    does: 'tell the computer that had the house that it goes on here',
+    does: 'notify the previous host that the venue now runs on this computer',
     everyMs: 2_000,
     atOnce: true,
     async work(signal) {

@@ -45,7 +45,7 @@ export const waitingFromOutsideCapability = capability({
 
 const noteBuyers = (parts: Parts) => (done: DoneStep) =>
   void noteBought(parts, done).catch((err: unknown) =>
-    parts.log.info({ 'event.action': 'wish-not-met', err }, 'a buyer stays on a waiting list'),
+    parts.log.info({ 'event.action': 'wish-not-met', err }, 'a buyer remains on a waiting list'),
   )
 
 /** A supervisor's yes is for one sale. */
@@ -62,7 +62,7 @@ function endBypassAfter(
         .catch((err: unknown) =>
           log.info(
             { 'event.action': 'bypass-not-ended', err },
-            'could not end selling past a waiting list; its time will',
+            'could not end a waiting list override; it will expire automatically',
           ),
         )
 }

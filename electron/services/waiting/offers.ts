@@ -37,7 +37,7 @@ export function keepOffering(parts: Parts): BackgroundJob {
   }
   const offering = backgroundJob(parts, {
     name: 'waiting-list',
-    does: 'serve a waiting list',
+    does: 'process a waiting list',
     everyMs: { least: 2_000, most: 4_000 },
     async work(signal) {
       await forgetEnded(parts)

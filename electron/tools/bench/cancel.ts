@@ -33,7 +33,7 @@ export async function benchCancel({ flags, values, io }: Invocation): Promise<nu
   io.out(
     flags.json
       ? JSON.stringify({ bench: 'cancel', guests, due, shownMs, doneMs })
-      : `${guests} guests were listed in ${shownMs} ms, and the money of ${due} was due after ${doneMs} ms.`,
+      : `${guests} customers were listed in ${shownMs} ms, and the money of ${due} was due after ${doneMs} ms.`,
   )
   return due === guests ? 0 : 1
 }

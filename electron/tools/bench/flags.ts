@@ -6,7 +6,7 @@ export function countOf(values: Invocation['values'], name: string, otherwise: n
   if (text === undefined) return otherwise
   const count = Number(text)
   if (!Number.isInteger(count) || count < least)
-    throw new CommandFailure(`--${name} wants a number from ${least}.`, 2)
+    throw new CommandFailure(`--${name} must be a number from ${least}.`, 2)
   return count
 }
 

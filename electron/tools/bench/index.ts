@@ -31,12 +31,12 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     load: async () => (await import('./start')).benchStart,
   },
   years: {
-    summary: 'from the start to the first sale, in a new house and in houses with up to --sold past orders',
+    summary: 'from the start to the first sale, in a new venue and in venues with up to --sold past orders',
     load: async () => (await import('./years')).benchYears,
   },
   beside: {
     summary:
-      'a sale during a backup, a proof, an audit, a new copy for reports and upkeep, with --sold past orders',
+      'a sale during a backup, an integrity check, an audit, a new copy for reports and upkeep, with --sold past orders',
     load: async () => (await import('./years/beside')).benchBeside,
   },
   cancel: {

@@ -22,10 +22,10 @@ reads every revision; what was told is checked against it, and against the audit
   --terminals N    how many terminals (4)
   --seed N         repeats what was drawn; the processes' timing is never the same (drawn)
   --beside COMMIT  every second terminal runs that commit, which is the previous release or a later one
-  --restore        restores an older backup twice instead, while the tills also serve the API, send e-mail and
+  --restore        restores an older backup twice instead, while the tills also serve the API, send email and
                    erase customers
   --computers      runs the built application on three computers instead, which are network namespaces (root on Linux),
-                   and lets them and their cables fail; --purchases N fills the house first
+                   and lets them and their cables fail; --purchases N fills the venue first
   --mutant NAME    lets a wrong engine loose until it is caught, after the right one under the same faults;
                    \`list\` names them, \`all\` takes each in turn
   --full           20 seeds from --seed on (1), each on 3 and on 5 nodes: 40 runs of 250 orders by 8 terminals, 10,000
@@ -53,7 +53,7 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     if (values.restore && (values.beside || values.mutant || values.full))
       throw new CommandFailure('--restore does not go with --beside, --mutant or --full.', 2)
     if (values.computers) return onComputers(invocation)
-    if (values.purchases) throw new CommandFailure('--purchases goes only with --computers.', 2)
+    if (values.purchases) throw new CommandFailure('--purchases can only be used with --computers.', 2)
     const mutant = mutantOf(values.mutant)
     if (mutant === 'list') {
       for (const [name, { breaks }] of Object.entries(mutants)) io.out(`${name.padEnd(26)}${breaks}`)
@@ -101,7 +101,7 @@ async function onComputers({ values, flags, io, signal }: Invocation): Promise<n
   for (const [name, each] of Object.entries(seconds))
     say(`${name.padEnd(40)}${each.toSorted((a, b) => a - b).join(', ')} s`)
   say(
-    `A sale takes ${saleMs.direct.toFixed(1)} ms directly, and ${saleMs.forwarded.toFixed(1)} ms through the keepers.`,
+    `A sale takes ${saleMs.direct.toFixed(1)} ms directly, and ${saleMs.forwarded.toFixed(1)} ms through the node agents.`,
   )
   say(
     `Seed ${seed}, ${megabytes} MB: ${orders} orders under ${faults} faults, ${lost} lost, ${duplicated} doubled.`,

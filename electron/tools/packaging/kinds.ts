@@ -74,7 +74,7 @@ async function linuxElectron(allowsAny: boolean) {
   const runtime = typeof found === 'string' ? undefined : await runtimeOf(found.command)
   if (isForTests(runtime) && !allowsAny)
     throw new Error(
-      `This computer has Electron ${runtime?.version}, and a house must get ${shippedElectron}. ` +
+      `This computer has Electron ${runtime?.version}, and a venue must get ${shippedElectron}. ` +
         '`npm run package -- --for-tests` packs it all the same, marked as for tests only.',
     )
   return runtime

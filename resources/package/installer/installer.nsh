@@ -125,7 +125,7 @@
   ${EndIf}
   ${If} $0 != 0
     !insertmacro warn \
-      "The start at boot could not be set up. If this computer holds data, its node starts only when you sign in. To change that, run this installer again while your own account has administrator rights." \
+      "Automatic startup could not be set up. If this computer stores data, its node will only start when you sign in. To fix this, give your own account administrator rights and run the installer again." \
       "Der Start beim Hochfahren konnte nicht eingerichtet werden. Wenn dieser Computer Daten speichert, startet sein Knoten erst bei Ihrer Anmeldung. Um das zu ändern, führen Sie die Installation erneut aus, während Ihr eigenes Konto Administratorrechte hat."
   ${EndIf}
 !macroend

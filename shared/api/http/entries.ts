@@ -8,15 +8,15 @@ export const entryOperations = {
   createEntry: operation(
     'POST /entries',
     ['door'],
-    'Judges a ticket’s code at a door, and lets it in if it is valid.',
+    'Checks a ticket code at the door and admits the holder if it is valid.',
   )
     .input(
       z.strictObject({
         code: z.string().max(4_000),
-        eventId: id.optional().describe('The performance. Without it, all of today’s.'),
-        door: doorChoice.shape.door.describe('Tickets that name another door are sent there.'),
+        eventId: id.optional().describe('The performance. Defaults to all of today’s performances.'),
+        door: doorChoice.shape.door.describe('Holders of tickets for a different door are directed there.'),
         way: way.default('in'),
-        despite: doorResult.optional().describe('Lets the guest in although this is the result.'),
+        despite: doorResult.optional().describe('Admits the customer despite this result.'),
       }),
     )
     .output(verdict.omit({ name: true })),

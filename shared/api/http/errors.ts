@@ -6,72 +6,72 @@ export const apiErrors = {
   KEY_UNKNOWN: {
     status: 401,
     what: 'The key is missing, mistyped or revoked.',
-    next: 'Send it as “Authorization: Bearer KEY”. An admin makes keys under Admin → Other programs.',
+    next: 'Send it as “Authorization: Bearer KEY”. An admin can create keys under Admin → Integrations.',
   },
   KEY_IN_ADDRESS: {
     status: 401,
-    what: 'Only a key for reading events or sales may stand in an address, because addresses get passed on.',
+    what: 'Only keys for reading events or sales can be used in a URL, because URLs are often shared.',
     next: 'Send this key as “Authorization: Bearer KEY”.',
   },
   KEY_NOT_FOR_THIS: {
     status: 403,
-    what: 'The task of this key does not include this call.',
+    what: 'This key’s task does not allow this request.',
     next: 'Use a key with one of the tasks in “details”.',
   },
   TOO_MANY_CALLS: {
     status: 429,
-    what: 'This key has used up its calls for this minute.',
-    next: 'Wait for the seconds in the Retry-After header.',
+    what: 'This key has reached its request limit for this minute.',
+    next: 'Wait for the number of seconds given in the Retry-After header.',
   },
   NO_SUCH_CALL: {
     status: 404,
-    what: 'There is no call with this method and path.',
-    next: 'Look it up on the page /api/v1, or in /api/v1/openapi.json.',
+    what: 'There is no endpoint with this method and path.',
+    next: 'See the list of endpoints at /api/v1 or in /api/v1/openapi.json.',
   },
   BODY_UNREADABLE: {
     status: 400,
-    what: 'The body is not a JSON object of at most 256 kB.',
-    next: 'Send JSON, with the header “Content-Type: application/json”.',
+    what: 'The body must be a JSON object of at most 256 kB.',
+    next: 'Send JSON with the header “Content-Type: application/json”.',
   },
   CALL_ID_MISSING: {
     status: 400,
-    what: 'A call that changes something needs an id of its own, of at most 200 characters.',
-    next: 'Send a new UUID in the header Idempotency-Key, and the same one when you repeat the call.',
+    what: 'A request that changes data needs a unique id of at most 200 characters.',
+    next: 'Send a new UUID in the Idempotency-Key header, and reuse it when you retry the request.',
   },
   CALL_ID_REUSED: {
     status: 422,
-    what: 'This Idempotency-Key was already used for a different call.',
-    next: 'Nothing was changed. Use a new one for each new call.',
+    what: 'This Idempotency-Key has already been used for a different request.',
+    next: 'Nothing was changed. Use a new value for each new request.',
   },
   CALL_RUNNING: {
     status: 409,
-    what: 'Another till is still carrying out this call.',
-    next: 'Repeat it in a few seconds, with the same Idempotency-Key.',
+    what: 'Another till is still processing this request.',
+    next: 'Retry in a few seconds with the same Idempotency-Key.',
   },
   SHARE_USED_UP: {
     status: 409,
-    what: 'This key may not keep so many places of this event unpaid.',
-    next: 'Nothing more was held. Pay or free some holds and reservations, or ask the admin for a larger share.',
+    what: 'This would exceed the key’s limit on unpaid seats for this event.',
+    next: 'No more seats were held. Pay for or release some holds and reservations, or ask the admin for a larger share.',
   },
   NOT_DUE: {
     status: 409,
-    what: 'This refund is not due from you. The box office may have paid it already.',
-    next: 'Send no money. Read the order’s “refunds” again.',
+    what: 'This refund is not yours to pay. The box office may have paid it already.',
+    next: 'Do not send any money. Check the order’s “refunds” again.',
   },
   HOUSE_SENDS_NO_MAIL: {
     status: 409,
-    what: 'The house has no mail server.',
-    next: 'Fetch the tickets and send them yourself, or ask the admin to set up e-mail.',
+    what: 'The venue has no mail server.',
+    next: 'Fetch the tickets and send them yourself, or ask the admin to set up email.',
   },
   RECOVERING: {
     status: 503,
-    what: 'A backup was restored, and the box office is bringing back what was done since.',
-    next: 'Repeat the call in half a minute, with the same Idempotency-Key.',
+    what: 'A backup has been restored, and the box office is recovering the changes made since.',
+    next: 'Retry in 30 seconds with the same Idempotency-Key.',
   },
   FAILED: {
     status: 500,
-    what: 'The call failed because of a fault in the box office.',
-    next: 'Repeat it with the same Idempotency-Key. If it fails again, tell the admin: the till’s log has the details.',
+    what: 'The request failed because of an internal error.',
+    next: 'Retry with the same Idempotency-Key. If it fails again, contact the admin, who can find the details in the till’s log.',
   },
 } as const
 export type ApiErrorCode = keyof typeof apiErrors
@@ -81,9 +81,11 @@ export const apiError = (code: ApiErrorCode, data: object = {}) =>
 
 /** The body of every answer with a status of 400 or more. */
 export const errorBody = z.object({
-  code: z.string().describe('Each call lists its codes by status. A later release may add some.'),
+  code: z.string().describe('Each endpoint lists its error codes by status. Later releases may add more.'),
   message: z.string().describe('What happened, in a sentence.'),
   next: z.string().describe('What to do.'),
-  details: z.record(z.string(), z.unknown()).describe('For example `taken`: the places that clash.'),
+  details: z
+    .record(z.string(), z.unknown())
+    .describe('For example, `taken` lists the seats that are unavailable.'),
 })
 export type ErrorBody = z.infer<typeof errorBody>

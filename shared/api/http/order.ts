@@ -24,7 +24,7 @@ export const ticket = z
       priceMinor: true,
     }).shape,
   )
-  .describe('`priceMinor` is before vouchers and without the fee.')
+  .describe('`priceMinor` is the price before vouchers, excluding the fee.')
   .meta({ title: 'Ticket' })
 
 export const payment = z
@@ -41,10 +41,12 @@ const refund = z
     status: z.enum(['due', 'paid']),
     isYours: z
       .boolean()
-      .describe('Your program gives this money back. While it is `due`, call `createRefund`.'),
+      .describe('Your program must pay this refund. While it is `due`, call `createRefund`.'),
     paymentId: id
       .optional()
-      .describe('The payment that a shop gives back. Once it is paid, only if the shop took just one.'),
+      .describe(
+        'The payment that the shop refunds. Once the refund is paid, this is only present if the shop took a single payment.',
+      ),
     method: paymentMethod.exclude(methodsElsewhere),
     amountMinor,
     at: instant,
@@ -59,25 +61,33 @@ export const order = z
     number: z.string(),
     status: orderState.describe('A sale stays `sold` when its tickets are refunded or cancelled.'),
     at: instant,
-    reservedUntil: instant.optional().describe('A reservation with a deposit does not run out.'),
-    customerId: nameId.optional().describe('A key for selling does not get that of a `guest`.'),
+    reservedUntil: instant.optional().describe('A reservation with a deposit does not expire.'),
+    customerId: nameId.optional().describe('Not returned to a sell key if the buyer is a `guest`.'),
     collectCode: z
       .string()
       .optional()
-      .describe('Typed or scanned as a QR code, it pays or prints the order in the house. Only for selling.'),
+      .describe(
+        'The customer types this code, or scans it as a QR code, to pay for or print the order at the venue. Only returned to sell keys.',
+      ),
     currency,
     totalMinor: amountMinor,
-    dueMinor: z.number().describe('What is still to be paid.'),
-    returnedMinor: z.number().describe('What has been given back.'),
-    dueBackMinor: z.number().default(0).describe('What the customer is still to get back: see `refunds`.'),
+    dueMinor: z.number().describe('The amount still to be paid.'),
+    returnedMinor: z.number().describe('The amount refunded so far.'),
+    dueBackMinor: z.number().default(0).describe('The amount still owed to the customer. See `refunds`.'),
     tickets: z.array(ticket),
-    returnedTickets: z.array(ticket).default([]).describe('Those that were refunded, released or cancelled.'),
-    cancelledEventIds: z.array(id).default([]).describe('Those of its events that the house has cancelled.'),
+    returnedTickets: z
+      .array(ticket)
+      .default([])
+      .describe('Tickets that were refunded, released or cancelled.'),
+    cancelledEventIds: z
+      .array(id)
+      .default([])
+      .describe('The events in this order that the venue has cancelled.'),
     postponedEventIds: z
       .array(id)
       .default([])
       .describe(
-        'Those of its events that were postponed after its tickets were bought: see `giveUpTickets`.',
+        'The events in this order that were postponed after the tickets were bought. See `giveUpTickets`.',
       ),
     payments: z.array(payment),
     refunds: z.array(refund).default([]),

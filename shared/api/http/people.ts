@@ -13,7 +13,7 @@ const isUnconfirmed = z
   .boolean()
   .optional()
   .describe(
-    'The address still waits for its code, and may be somebody else’s. It gets e-mail only about the orders of the shop that signed it up.',
+    'The email address has not been confirmed and may belong to someone else. It only receives emails about orders from the shop that registered it.',
   )
 
 const customer = z
@@ -38,20 +38,28 @@ const customers = ['customers'] as const
 const shop = ['sell'] as const
 
 export const peopleOperations = {
-  createCustomer: operation('POST /customers', ['customers', 'sell'], 'Makes a customer without a password.')
+  createCustomer: operation(
+    'POST /customers',
+    ['customers', 'sell'],
+    'Creates a customer without a password.',
+  )
     .input(z.strictObject(newCustomer.pick({ name: true, email: true, phone: true }).shape))
     .output(named),
-  findCustomers: operation('GET /customers', customers, 'Finds customers by name, address or telephone.')
+  findCustomers: operation(
+    'GET /customers',
+    customers,
+    'Finds customers by name, email address or telephone number.',
+  )
     .input(z.strictObject({ text: z.string().min(1).max(120), limit: numberInQuery(1, 50).default(20) }))
     .output(z.object({ customers: z.array(customer) })),
-  getCustomer: operation('GET /customers/{customerId}', customers, 'One customer.')
+  getCustomer: operation('GET /customers/{customerId}', customers, 'Returns a customer.')
     .input(whichCustomer)
     .output(customer),
 
   listNotifications: operation(
     'GET /customers/{customerId}/notifications',
     customers,
-    'A customer’s notifications, the newest first.',
+    'Lists a customer’s notifications, newest first.',
   )
     .input(whichCustomer)
     .output(
@@ -60,25 +68,29 @@ export const peopleOperations = {
   markNotificationsRead: operation(
     'POST /customers/{customerId}/notifications/read',
     customers,
-    'Marks these notifications as read, or all.',
+    'Marks the given notifications, or all of them, as read.',
   )
     .input(whichCustomer.extend({ notificationIds: z.array(z.string().max(400)).max(100).optional() }))
     .output(nothing),
   subscribe: operation(
     'PUT /customers/{customerId}/subscriptions/{eventId}',
     customers,
-    'Has a customer notified about an event; with a limit, also when so few places are left.',
+    'Subscribes a customer to notifications about an event. With a limit, they are also notified when availability falls to that number.',
   )
     .input(whichSubscription.extend({ limit: placesLimit.optional() }))
     .output(z.object(subscription.shape)),
-  unsubscribe: operation('DELETE /customers/{customerId}/subscriptions/{eventId}', customers, 'Ends that.')
+  unsubscribe: operation(
+    'DELETE /customers/{customerId}/subscriptions/{eventId}',
+    customers,
+    'Unsubscribes a customer from notifications about an event.',
+  )
     .input(whichSubscription)
     .output(nothing),
 
   signUp: operation(
     'POST /auth/sign-up',
     shop,
-    'Makes a customer with a password, and signs them in. If the answer says “isUnconfirmed”, a code is on its way.',
+    'Creates a customer with a password and signs them in. If the response includes “isUnconfirmed”, a confirmation code is being emailed.',
   )
     .input(z.strictObject({ name: newCustomer.shape.name, email: mailAddress, password: newPassword }))
     .output(signedIn),
@@ -88,28 +100,28 @@ export const peopleOperations = {
   sendAddressCode: operation(
     'POST /auth/address-code',
     shop,
-    'Mails a code to the account’s address, or with the account’s password to a new one.',
+    'Emails a code to the account’s address, or to a new address if the account’s password is given.',
   )
     .input(z.strictObject({ session, email: mailAddress, password: presentPassword.optional() }))
     .output(nothing),
   confirmAddress: operation(
     'POST /auth/confirm-address',
     shop,
-    'Gives the account the address to which this code was mailed.',
+    'Sets the account’s email address to the one that this code was sent to.',
   )
     .input(z.strictObject({ session, email: mailAddress, code: mailedCode }))
     .output(nothing),
   sendPasswordCode: operation(
     'POST /auth/password-code',
     shop,
-    'Mails a code for a new or first password, if a customer has this address.',
+    'Emails a code for setting or resetting a password, if a customer has this address.',
   )
     .input(z.strictObject({ email: mailAddress }))
     .output(nothing),
   resetPassword: operation(
     'POST /auth/reset-password',
     shop,
-    'Sets the password with that code, and signs in. All other sessions end.',
+    'Sets the password using the emailed code and signs the customer in. All other sessions end.',
   )
     .input(
       z.strictObject({
@@ -123,7 +135,7 @@ export const peopleOperations = {
   changePassword: operation(
     'POST /auth/change-password',
     shop,
-    'Replaces the present password. The answer has a new session, and all others end.',
+    'Changes the password. The response contains a new session, and all other sessions end.',
   )
     .input(z.strictObject({ session, present: presentPassword, password: newPassword }))
     .output(signedIn),

@@ -18,22 +18,22 @@ const listedEvent = z
     address: z
       .object({ street: z.string(), postalCode: z.string(), city: z.string() })
       .optional()
-      .describe('Of the location, where the house has given it.'),
-    url: z.string().optional().describe('Its page, if the house has a public address.'),
+      .describe('The address of the location, if the venue has entered one.'),
+    url: z.string().optional().describe('The event’s web page, if the venue has a public address.'),
     start: instant,
     end: instant.optional(),
     status: eventStatus,
     isOnSale: z
       .boolean()
       .describe(
-        'Whether the sale of one of its ticket types is open now. It may still be sold out: see `left`.',
+        'Whether any of the event’s ticket types is currently on sale. The event may still be sold out; see `left`.',
       ),
     currency,
-    left: z.number().describe('Free places.'),
+    left: z.number().describe('The number of available seats.'),
     fromMinor: z
       .number()
       .optional()
-      .describe('The lowest price that anybody can have, with the fee. Absent if none is left.'),
+      .describe('The lowest price available to everyone, including the fee. Omitted if none is left.'),
   })
   .meta({ title: 'ListedEvent' })
 export type ListedEvent = z.infer<typeof listedEvent>
@@ -41,7 +41,7 @@ export type ListedEvent = z.infer<typeof listedEvent>
 const price = z
   .object({
     ...newPrice.shape,
-    needsProof: z.boolean().describe('Only for those who are eligible, such as a child or a carer.'),
+    needsProof: z.boolean().describe('Only for eligible customers, such as children or carers.'),
   })
   .meta({ title: 'Price' })
 
@@ -50,16 +50,16 @@ const ticketType = z
     ticketType: id,
     name: z.string(),
     note: z.string().optional(),
-    isOnSale: z.boolean().describe('Whether its sale is open now.'),
-    isSoldOut: z.boolean().describe('None of its places is free.'),
-    left: z.number().describe('Its free places. Another ticket type may sell the same ones.'),
-    areaId: id.optional().describe('The standing area that it sells.'),
-    zones: z.array(id).optional().describe('The zones whose seats it sells.'),
-    perOrder: z.number().optional().describe('How many one order may have.'),
+    isOnSale: z.boolean().describe('Whether this ticket type is currently on sale.'),
+    isSoldOut: z.boolean().describe('Whether this ticket type is sold out.'),
+    left: z.number().describe('The number of available seats. Another ticket type may cover the same seats.'),
+    areaId: id.optional().describe('The standing area that this ticket type covers.'),
+    zones: z.array(id).optional().describe('The seating zones that this ticket type covers.'),
+    perOrder: z.number().optional().describe('The maximum number of tickets per order.'),
     prices: z
       .array(price)
       .describe(
-        'Without the fee. With `party`, one sum for so many tickets. With `fromCount`, only from so many on.',
+        'Prices exclude the fee. With `party`, the price is the total for that many tickets. With `fromCount`, it requires at least that many tickets.',
       ),
   })
   .meta({ title: 'TicketType' })
@@ -70,7 +70,7 @@ const event = listedEvent
     description: z.string(),
     doors: instant.optional(),
     timeZone: z.string(),
-    feeMinor: z.number().describe('Added to each ticket that is not free.'),
+    feeMinor: z.number().describe('Added to every ticket except free ones.'),
     ticketTypes: z.array(ticketType),
   })
   .meta({ title: 'Event' })
@@ -96,11 +96,11 @@ const planArea = z
     rows: z
       .array(z.object({ label: z.string(), seats: z.array(seat) }))
       .optional()
-      .describe('A standing area has none.'),
+      .describe('Standing areas have none.'),
   })
   .meta({ title: 'Area' })
 
-const position = z.string().describe('Give it as `after` to get what has changed since.')
+const position = z.string().describe('Pass this as `after` to get later changes.')
 
 const availability = z
   .object({
@@ -113,7 +113,7 @@ const availability = z
         notFree: z
           .string()
           .describe(
-            'Base64. A slot is not free if `bytes[slot >> 3] >> (slot & 7) & 1`. Slots past the end are free.',
+            'Base64. A slot is unavailable if `bytes[slot >> 3] >> (slot & 7) & 1`. Slots past the end are available.',
           ),
       }),
     ),
@@ -127,7 +127,9 @@ const change = z
     position,
     left: z.number(),
     areas: z.array(z.object({ areaId: id, notFree: z.array(z.number()), free: z.array(z.number()) })),
-    isEdited: z.boolean().describe('Its time, status, texts or prices have changed: read the event again.'),
+    isEdited: z
+      .boolean()
+      .describe('The event’s time, status, text or prices have changed. Fetch the event again.'),
   })
   .meta({ title: 'AvailabilityChange' })
 
@@ -162,61 +164,82 @@ const givenEvent = newEvent
   .meta({ title: 'NewEvent' })
 
 export const programmeOperations = {
-  listEvents: operation('GET /events', apiTasks, 'The events that are not over, the next one first.')
+  listEvents: operation('GET /events', apiTasks, 'Lists events that have not ended, earliest first.')
     .input(
       z.strictObject({
-        text: z.string().max(200).default('').describe('Words, or beginnings of words.'),
+        text: z.string().max(200).default('').describe('Whole words or word prefixes to search for.'),
         type: z.string().max(60).optional(),
         location: z.string().max(120).optional(),
-        from: dayOrInstant.describe('Only events on or after this day of the house, or this instant.'),
-        until: dayOrInstant.describe('Only events that begin on or before it.'),
+        from: dayOrInstant.describe(
+          'Only events on or after this date (in the venue’s time zone) or timestamp.',
+        ),
+        until: dayOrInstant.describe('Only events that start on or before this date or timestamp.'),
         limit: numberInQuery(1, 5_000).default(500),
-        after: z.string().max(200).optional().describe('The last answer’s `next`.'),
+        after: z.string().max(200).optional().describe('The `next` value from the previous response.'),
       }),
     )
     .output(
       z.object({
         events: z.array(listedEvent),
-        next: z.string().optional().describe('There are more than `limit`. Give it as `after`.'),
+        next: z
+          .string()
+          .optional()
+          .describe('Present if there are more than `limit` events. Pass it as `after`.'),
       }),
     ),
-  getEvent: operation('GET /events/{eventId}', apiTasks, 'An event with its ticket types and prices.')
+  getEvent: operation('GET /events/{eventId}', apiTasks, 'Returns an event with its ticket types and prices.')
     .input(whichEvent)
     .output(event),
-  createEvent: operation('POST /events', ['make-events'], 'Makes an event, as a manager does.')
+  createEvent: operation(
+    'POST /events',
+    ['make-events'],
+    'Creates an event, following the same rules as for a manager.',
+  )
     .input(givenEvent)
     .output(z.object({ eventId: id })),
-  getPlan: operation('GET /events/{eventId}/plan', apiTasks, 'Its areas, rows and seats.')
+  getPlan: operation('GET /events/{eventId}/plan', apiTasks, 'Returns the event’s areas, rows and seats.')
     .input(whichEvent)
     .output(z.object({ areas: z.array(planArea) })),
-  getAvailability: operation('GET /events/{eventId}/availability', apiTasks, 'The places that are not free.')
+  getAvailability: operation(
+    'GET /events/{eventId}/availability',
+    apiTasks,
+    'Returns the seats that are unavailable.',
+  )
     .input(whichEvent)
     .output(availability),
   getChanges: operation(
     'GET /events/{eventId}/changes',
     apiTasks,
-    'What has changed since a position. It waits for the next change.',
+    'Returns the changes since a position, waiting for the next change if there are none.',
   )
     .input(whichEvent.extend({ after: z.string().max(120), waitSeconds: numberInQuery(0, 55).default(25) }))
     .output(news),
 
-  getCalendar: operation('GET /feeds/events.ics', apiTasks, 'The programme for a calendar.')
+  getCalendar: operation('GET /feeds/events.ics', apiTasks, 'Returns the programme as a calendar feed.')
     .input(z.strictObject({}))
     .output(file('text/calendar')),
-  getStructuredData: operation('GET /feeds/events.jsonld', apiTasks, 'The programme in schema.org’s terms.')
+  getStructuredData: operation(
+    'GET /feeds/events.jsonld',
+    apiTasks,
+    'Returns the programme as schema.org data.',
+  )
     .input(z.strictObject({}))
     .output(file('application/ld+json')),
-  getSales: operation('GET /feeds/sales.csv', ['read-sales'], 'The sales of all tills, for a spreadsheet.')
+  getSales: operation(
+    'GET /feeds/sales.csv',
+    ['read-sales'],
+    'Returns the sales from all tills for use in a spreadsheet.',
+  )
     .input(
       z.strictObject({
         by: z.enum(['event', 'ticket-type', 'day', 'order']).default('event'),
         from: day.describe('The first business day.'),
-        until: day.describe('The last one.'),
+        until: day.describe('The last business day.'),
         eventId: id.optional(),
         decimals: z
           .enum(['point', 'comma'])
           .default('point')
-          .describe('With `comma`, semicolons separate the cells.'),
+          .describe('With `comma`, cells are separated by semicolons.'),
       }),
     )
     .output(file('text/csv')),

@@ -19,8 +19,8 @@ const wantedTickets = z
       [
         z
           .strictObject({ ...priced, count: z.number().int().min(1).max(100) })
-          .describe('Standing places, or the best seats together.'),
-        place.extend(priced).describe('One place of the plan.'),
+          .describe('Standing tickets, or the best available seats together.'),
+        place.extend(priced).describe('A specific seat in the seating plan.'),
       ],
       'needs eventId, ticketType and priceType, with either count (a number), or areaId and slot',
     ),
@@ -29,16 +29,16 @@ const wantedTickets = z
   .max(100)
   .refine(
     tickets => tickets.reduce((sum, one) => sum + ('count' in one ? one.count : 1), 0) <= 100,
-    'at most 100 places in one call',
+    'at most 100 tickets in one request',
   )
 export type WantedTickets = z.infer<typeof wantedTickets>
 
 const hold = z
   .object({
-    holdId: id.describe('Its order will have the same id.'),
-    until: instant.describe('Then its places are free again.'),
+    holdId: id.describe('An order created from this hold has the same id.'),
+    until: instant.describe('When the hold expires and its seats are released.'),
     currency,
-    totalMinor: z.number().describe('With the fees.'),
+    totalMinor: z.number().describe('Includes fees.'),
     tickets: z.array(ticket),
   })
   .meta({ title: 'Hold' })
@@ -46,18 +46,21 @@ export type Hold = z.infer<typeof hold>
 
 const [, card, gift, transfer] = collectTender.options
 const newPayments = z.array(z.discriminatedUnion('method', [card, gift, transfer])).max(10)
-const paidAlready = 'The money that your program has taken. The amounts add up to what is due.'
+const paidAlready = 'The payments that your program has taken. They must add up to the amount due.'
 
-export const session = z.string().max(120).describe('From signing in: the call is for that customer.')
+export const session = z
+  .string()
+  .max(120)
+  .describe('The session returned at sign-in. The request is made on behalf of that customer.')
 
 const newOrder = z
   .strictObject({
     holdId: id.optional(),
-    tickets: wantedTickets.optional().describe('Instead of a hold.'),
+    tickets: wantedTickets.optional().describe('Tickets to order directly, without a hold.'),
     payments: newPayments
       .min(1)
       .optional()
-      .describe(`${paidAlready} Without them, the order is a reservation.`),
+      .describe(`${paidAlready} Without payments, the order is a reservation.`),
     reserveMinutes: z
       .number()
       .int()
@@ -65,30 +68,30 @@ const newOrder = z
       .max(43_200)
       .default(60)
       .describe(
-        'How long a reservation keeps its places. It ends by its first event’s start: see `reservedUntil`.',
+        'How long a reservation keeps its seats. It expires no later than the start of its first event; see `reservedUntil`.',
       ),
     vouchers: z
       .array(nameId)
       .max(5)
       .optional()
-      .describe('To learn the sum with them, reserve first and read `dueMinor`.'),
+      .describe('To find out the total after vouchers, reserve first and read `dueMinor`.'),
     guest: z
       .strictObject({ name: personName, email: mailAddress, phone: phoneNumber.optional() })
       .optional()
       .describe(
-        'A buyer without an account. The house finds or makes their record, and shows you nothing of it.',
+        'A buyer without an account. The venue finds or creates their customer record, but does not return it to you.',
       ),
     customerId: nameId.optional(),
     session: session.optional(),
     language: language
       .optional()
-      .describe('Of the tickets. The receipt is in the language of the house’s books.'),
+      .describe('The language of the tickets. The receipt is in the venue’s accounting language.'),
   })
   .refine(({ holdId, tickets }) => !holdId !== !tickets, 'either holdId or tickets')
   .refine(({ customerId, session: given }) => !customerId || !given, 'either customerId or session')
   .refine(
     request => !request.guest || (request.customerId ?? request.session) === undefined,
-    'a guest has no customerId or session',
+    'guest cannot be combined with customerId or session',
   )
 export type NewOrder = z.infer<typeof newOrder>
 
@@ -96,12 +99,15 @@ const whichHold = z.strictObject({ holdId: id })
 const whichOrder = z.strictObject({ orderId: id })
 
 const customersOrder = whichOrder.extend({
-  session: session.optional().describe('Reaches an order that this customer has made elsewhere.'),
+  session: session.optional().describe('Gives access to an order that this customer placed elsewhere.'),
 })
 
 const after = z.string().max(4_000).optional()
 const page = z
-  .object({ orders: z.array(order), next: z.string().optional().describe('Give it as `after`.') })
+  .object({
+    orders: z.array(order),
+    next: z.string().optional().describe('Pass this as `after` to get the next page.'),
+  })
   .meta({ title: 'OrderPage' })
 
 const sell = ['sell'] as const
@@ -109,36 +115,42 @@ const sell = ['sell'] as const
 const look = ['sell', 'read-sales'] as const
 
 export const salesOperations = {
-  createHold: operation('POST /holds', sell, 'Holds all of these places, or none.')
+  createHold: operation('POST /holds', sell, 'Holds all of the requested seats, or none of them.')
     .input(z.strictObject({ tickets: wantedTickets }))
     .output(hold),
-  getHold: operation('GET /holds/{holdId}', sell, 'A hold that has not ended.').input(whichHold).output(hold),
-  changeHold: operation('PUT /holds/{holdId}', sell, 'Holds these places instead, or else keeps what it has.')
+  getHold: operation('GET /holds/{holdId}', sell, 'Returns an active hold.').input(whichHold).output(hold),
+  changeHold: operation(
+    'PUT /holds/{holdId}',
+    sell,
+    'Replaces the seats in a hold. If that fails, the hold is unchanged.',
+  )
     .input(
       whichHold.extend({
-        tickets: wantedTickets.describe('All that it is to have. To keep a seat, name it.'),
+        tickets: wantedTickets.describe(
+          'All the tickets that the hold should contain. To keep a seat, list it explicitly.',
+        ),
       }),
     )
     .output(hold),
   extendHold: operation(
     'POST /holds/{holdId}/extend',
     sell,
-    'Gives it its full time again, as often as a cashier may.',
+    'Restarts the hold’s timer. A hold can be extended as many times as a basket at the counter.',
   )
     .input(whichHold)
     .output(hold),
-  releaseHold: operation('DELETE /holds/{holdId}', sell, 'Frees its places.')
+  releaseHold: operation('DELETE /holds/{holdId}', sell, 'Releases the seats in a hold.')
     .input(whichHold)
     .output(nothing),
 
-  createOrder: operation('POST /orders', sell, 'Sells the places of a hold, or reserves them.')
+  createOrder: operation('POST /orders', sell, 'Sells or reserves the seats in a hold.')
     .input(newOrder)
     .output(order),
-  listOrders: operation('GET /orders', look, 'Orders of any status, the latest first, twenty at a time.')
+  listOrders: operation('GET /orders', look, 'Lists orders of any status, newest first, twenty at a time.')
     .input(
       z.strictObject({
         eventId: id.optional(),
-        number: z.string().trim().min(1).max(40).optional().describe('Such as T02-000017.'),
+        number: z.string().trim().min(1).max(40).optional().describe('For example, T02-000017.'),
         after,
       }),
     )
@@ -146,59 +158,67 @@ export const salesOperations = {
   listOrderChanges: operation(
     'GET /orders/changes',
     look,
-    'The orders that were made or changed since a position.',
+    'Lists the orders created or changed since a position.',
   )
     .input(
       z.strictObject({
-        after: after.describe('The last answer’s `position`. Without it, you get all orders.'),
+        after: after.describe('The `position` from the previous response. Omit it to get all orders.'),
       }),
     )
     .output(
       z.object({
-        orders: z.array(order).describe('Up to 100, each as it is now, the earliest change first.'),
-        position: z.string().describe('Keep it once you have dealt with these orders. It never expires.'),
-        hasMore: z.boolean().describe('Call again at once.'),
+        orders: z.array(order).describe('Up to 100 orders in their current state, earliest change first.'),
+        position: z.string().describe('Store this once you have processed these orders. It never expires.'),
+        hasMore: z.boolean().describe('If true, call again immediately.'),
         isFromStart: z
           .boolean()
-          .describe('All orders follow: you gave no position, or a backup was restored since.'),
+          .describe(
+            'If true, the list starts again from the first order, because you gave no position or a backup has since been restored.',
+          ),
       }),
     ),
-  listMyOrders: operation('GET /orders/mine', sell, 'The latest orders of the customer who is signed in.')
+  listMyOrders: operation('GET /orders/mine', sell, 'Lists the signed-in customer’s latest orders.')
     .input(z.strictObject({ session, after }))
     .output(page),
-  getOrder: operation('GET /orders/{orderId}', look, 'An order as it is now.')
+  getOrder: operation('GET /orders/{orderId}', look, 'Returns an order in its current state.')
     .input(customersOrder)
     .output(order),
   cancelOrder: operation(
     'POST /orders/{orderId}/cancel',
     sell,
-    'Lets a reservation go, or voids a sale for as long as a cashier could.',
+    'Releases a reservation, or voids a sale within the same time limit as a cashier.',
   )
     .input(customersOrder)
     .output(order),
   giveUpTickets: operation(
     'POST /orders/{orderId}/give-up',
     sell,
-    'Gives back the tickets for a postponed event, until its doors open. Their money is then due.',
+    'Returns the tickets for a postponed event to the venue, at any time until doors open. A refund then becomes due.',
   )
     .input(whichOrder.extend({ eventId: id }))
     .output(order),
 
-  createPayment: operation('POST /orders/{orderId}/payments', sell, 'Pays a reservation, which is then sold.')
+  createPayment: operation(
+    'POST /orders/{orderId}/payments',
+    sell,
+    'Pays for a reservation, turning it into a sale.',
+  )
     .input(customersOrder.extend({ payments: newPayments.describe(paidAlready) }))
     .output(order),
-  listPayments: operation('GET /orders/{orderId}/payments', look, 'The payments of an order.')
+  listPayments: operation('GET /orders/{orderId}/payments', look, 'Lists the payments for an order.')
     .input(whichOrder)
     .output(z.object({ payments: z.array(payment) })),
   createRefund: operation(
     'POST /orders/{orderId}/refunds',
     sell,
-    'Books a due refund as paid by you. Send the money only after this call has succeeded.',
+    'Records that you are paying a refund that is due. Send the money only after this request has succeeded.',
   )
     .input(
       whichOrder.extend({
         refundId: id.describe('One of the order’s `refunds` that is `due` and `isYours`.'),
-        reference: card.shape.reference.describe('Your own name for the refund, for the house’s books.'),
+        reference: card.shape.reference.describe(
+          'Your own reference for the refund, for the venue’s accounts.',
+        ),
       }),
     )
     .output(order),
@@ -206,27 +226,31 @@ export const salesOperations = {
   mailOrder: operation(
     'POST /orders/{orderId}/mail',
     sell,
-    'Has the house mail the tickets to the buyer, or a reservation’s confirmation. If no ticket is left, the mail says so.',
+    'Emails the tickets, or a reservation confirmation, to the buyer. If no valid tickets remain, the email says so.',
   )
     .input(
       whichOrder.extend({
         email: mailAddress
           .optional()
-          .describe('For an order without a buyer, or if your guest’s address was mistyped.'),
+          .describe('Use this if the order has no buyer, or if the address in `guest` was mistyped.'),
       }),
     )
     .output(nothing),
   listTickets: operation(
     'GET /orders/{orderId}/tickets',
     sell,
-    'The tickets of a sold order, with their codes.',
+    'Lists the tickets in a sold order, with their codes.',
   )
     .input(whichOrder)
-    .output(z.object({ tickets: z.array(ticket.extend({ code: z.string().describe('For the QR code.') })) })),
+    .output(
+      z.object({
+        tickets: z.array(ticket.extend({ code: z.string().describe('The content of the QR code.') })),
+      }),
+    ),
   getTicketsPdf: operation(
     'GET /orders/{orderId}/tickets.pdf',
     sell,
-    'The same, ready to print. If all have gone back, it is the receipt, named receipt-….pdf.',
+    'Returns the tickets as a printable PDF. If all of them have been returned, the PDF is the receipt, named receipt-….pdf.',
   )
     .input(whichOrder)
     .output(z.file().mime('application/pdf')),

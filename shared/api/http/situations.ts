@@ -1,25 +1,25 @@
 import type { Sentence } from '../../languages/sentence'
 
 const payWhatIsDue =
-  'Read the order, and book each refund that is due and yours with POST /orders/{orderId}/refunds.'
+  'Fetch the order, and record each refund that is due and yours to pay with POST /orders/{orderId}/refunds.'
 
 /** Programs rely on an error's code. Where that says too little, `situation` in its details names one of these. */
 export const situations = {
   'held-event-cancelled': {
     what: 'The hold has ended, and one of its events is cancelled.',
-    next: 'Unless it had become an order, give back what you have charged for it.',
+    next: 'Unless it became an order, refund what you have charged for it.',
   },
   'event-cancelled': {
-    what: 'An event of this order is cancelled, so its tickets go back by themselves.',
+    what: 'An event in this order is cancelled, so its tickets are returned automatically.',
     next: payWhatIsDue,
   },
   'no-tickets': {
-    what: 'The order has no such tickets, or they have gone back already.',
+    what: 'The order has no such tickets, or they have already been returned.',
     next: payWhatIsDue,
   },
   'not-postponed': {
     what: 'The event was not postponed after these tickets were bought.',
-    next: 'They stay valid. Only the box office can refund them.',
+    next: 'They remain valid. Only the box office can refund them.',
   },
 } satisfies Record<string, Sentence>
 

@@ -75,7 +75,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
         } catch (error) {
           throw toOrpc(error, err => {
             const fields = { 'event.action': 'procedure-failed', 'url.path': operation.path, err }
-            log.error(fields, 'a program’s request failed because of a bug')
+            log.error(fields, 'an API request failed because of a bug')
           })
         }
       })[operation.name]

@@ -19,62 +19,64 @@ export const publicData = (data: unknown): Record<string, unknown> =>
     }),
   )
 
-const again = 'Repeat the call in a few seconds, with the same Idempotency-Key.'
+const again = 'Retry in a few seconds with the same Idempotency-Key.'
 const onceThereIsRoom =
-  'The storage is full. Once an admin has made room, repeat the call with the same Idempotency-Key.'
+  'The storage is full. Once an admin has reclaimed space, retry with the same Idempotency-Key.'
 const holdAgain = {
-  what: 'The hold has ended: it ran out, was freed, lost its event to a cancellation, or is an order now.',
-  next: 'Unless it is an order, make a new hold, or give back what you have charged.',
+  what: 'The hold has ended: it expired, was released or became an order, or its event was cancelled.',
+  next: 'Unless it became an order, create a new hold or refund what you have charged.',
 }
 
 /** Where the counter's sentence is about its screen, or names people. */
 const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partial<Sentence> } = {
   SEAT_TAKEN: ({ taken }) => ({
-    what: `Not free: ${taken.map(({ placeLabel }) => placeLabel).join('; ') || 'the places that were tried'}.`,
-    next: 'Nothing was held. Choose other places.',
+    what: `Not available: ${taken.map(({ placeLabel }) => placeLabel).join('; ') || 'the requested seats'}.`,
+    next: 'Nothing was held. Choose other seats.',
   }),
-  SOLD_OUT: () => ({ next: 'Nothing was held. Ask for fewer, or for another ticket type.' }),
+  SOLD_OUT: () => ({ next: 'Nothing was held. Request fewer tickets or another ticket type.' }),
   HOLD_EXPIRED: () => holdAgain,
   HELD_LONG_ENOUGH: () => ({
     what: 'The hold cannot be extended again.',
-    next: 'Sell it, or make it a reservation.',
+    next: 'Sell it, or turn it into a reservation.',
   }),
   NO_MAIL_ADDRESS: () => ({
-    what: 'The order has no address that takes mail.',
-    next: 'Send “email” if it has no buyer. Otherwise fetch the tickets, and send them yourself.',
+    what: 'The order has no usable email address.',
+    next: 'If the order has no buyer, include “email”. Otherwise, fetch the tickets and send them yourself.',
   }),
   BASKET_TAKEN: () => holdAgain,
-  BASKET_CHANGED: () => ({ what: 'The box office has changed the hold.', next: 'Read it again.' }),
+  BASKET_CHANGED: () => ({ what: 'The box office has changed the hold.', next: 'Fetch the hold again.' }),
   NOT_FOUND: ({ what, id }) => ({
-    ...(what === 'place' && { what: `The ticket type sells no place “${id}”.` }),
+    ...(what === 'place' && { what: `Seat “${id}” is not sold under this ticket type.` }),
     next:
       what === 'order'
-        ? 'Check the id. A key for selling sees its own orders; for one of /orders/mine, send “session” too.'
+        ? 'Check the id. A sell key can only see its own orders. For an order from /orders/mine, also send “session”.'
         : what === 'place'
-          ? 'Check “areaId” and “slot”, and name a ticket type that sells the place’s zone.'
+          ? 'Check “areaId” and “slot”, and use a ticket type that covers the seat’s zone.'
           : 'Check the id.',
   }),
   PAYMENT_WRONG: () => ({
     next: 'Nothing was sold. Send payments that add up to “dueMinor” in “details”, with a new Idempotency-Key.',
   }),
   ORDER_EXISTS: () => ({
-    what: 'This hold is an order already.',
-    next: 'Read that order. Take no money twice.',
+    what: 'This hold has already become an order.',
+    next: 'Fetch that order. Do not charge the customer twice.',
   }),
-  ORDER_ABANDONED: () => ({ what: 'The order was not made.', next: 'Make a new hold.' }),
-  APPROVAL_NEEDED: () => ({ next: 'A program cannot ask for that. Send the customer to the box office.' }),
+  ORDER_ABANDONED: () => ({ what: 'The order was not created.', next: 'Create a new hold.' }),
+  APPROVAL_NEEDED: () => ({
+    next: 'This cannot be done through the API. Refer the customer to the box office.',
+  }),
   EMAIL_TAKEN: () => ({
-    what: 'Another customer has this e-mail address.',
-    next: 'To sell, give name and address as the order’s “guest”. To get an account or a password, go on with POST /auth/password-code.',
+    what: 'Another customer already has this email address.',
+    next: 'To sell, send the name and email address as the order’s “guest”. To set up an account or a password, continue with POST /auth/password-code.',
   }),
-  SIGN_IN_FAILED: () => ({ what: 'The e-mail address or the password is wrong.' }),
+  SIGN_IN_FAILED: () => ({ what: 'The email address or password is incorrect.' }),
   NOT_SIGNED_IN: () => ({ what: 'This session has ended.', next: 'Sign the customer in again.' }),
   OUTCOME_UNKNOWN: ({ isFull }) => ({ next: isFull ? onceThereIsRoom : again }),
   NO_QUORUM: () => ({ next: again }),
   LOCKED_AFTER_RESTORE: () => ({
-    next: 'Do not order or charge again. Repeat the call later, with the same Idempotency-Key.',
+    next: 'Do not order or charge again. Retry later with the same Idempotency-Key.',
   }),
-  REPORTS_NOT_READY: () => ({ next: 'Repeat the call in a minute.' }),
+  REPORTS_NOT_READY: () => ({ next: 'Retry in a minute.' }),
   STARTING: () => ({ next: again }),
 }
 

@@ -34,7 +34,7 @@ export function createTraining(options: AppOptions): Training & { close(): Promi
       await ended?.close()
       await removeTraining(folder, log)
     } catch (err) {
-      log.warn({ 'event.action': 'training-not-removed', err }, 'could not delete the training’s copy')
+      log.warn({ 'event.action': 'training-not-removed', err }, 'could not delete the training data')
     }
   }
   const discardIfUnused = () =>
@@ -63,7 +63,7 @@ export function createTraining(options: AppOptions): Training & { close(): Promi
           await practice.admit(username)
           return { is: 'ready', trainingId: practice.id }
         } catch (err) {
-          log.error({ 'event.action': 'training-not-started', err }, 'the training does not start')
+          log.error({ 'event.action': 'training-not-started', err }, 'training mode failed to start')
           if (!practice) await discard()
           return { is: 'not-started', why: messageIn(err) }
         }

@@ -17,7 +17,8 @@ const idempotencyKey = {
   name: 'Idempotency-Key',
   in: 'header',
   required: true,
-  description: 'A new id, such as a UUID, for each call; the same one for its repetitions within a day.',
+  description:
+    'A unique id, such as a UUID, for each request. Reuse it when you retry the request within a day.',
   schema: { type: 'string', minLength: 1, maxLength: 200 },
 } as const
 
@@ -36,7 +37,7 @@ export async function openApiDocument(version: string): Promise<OpenAPI.Document
     info: {
       title: 'TickETCD Box Office',
       version,
-      description: `The page ${apiPrefix} explains it.`,
+      description: `See ${apiPrefix} for a guide to this API.`,
       license: { name: 'MIT', identifier: 'MIT' },
     },
     servers: [{ url: apiPrefix }],
@@ -48,7 +49,7 @@ export async function openApiDocument(version: string): Promise<OpenAPI.Document
     const { name, servedBy, method, path, tasks, writes } = operation
     const described = inline[path]?.[method.toLowerCase() as 'get']
     if (!described) continue
-    described.description = `For a key whose task is: ${tasks.join(', ')}.`
+    described.description = `Requires a key with one of these tasks: ${tasks.join(', ')}.`
     entitle(described.requestBody, `${capitalised(name)}Request`)
     entitle(described.responses?.[200], `${capitalised(servedBy)}Answer`)
     described.responses = { ...described.responses, ...errorAnswers(operation) }
@@ -85,6 +86,6 @@ function errorAnswers(operation: ApiOperation) {
       { description: `${STATUS_CODES[status]}: ${codes.join(', ')}.`, content: { [json]: { schema } } },
     ]
   })
-  const other = { description: 'The call was refused, or failed.', content: { [json]: { schema: error } } }
+  const other = { description: 'The request was refused or failed.', content: { [json]: { schema: error } } }
   return { ...Object.fromEntries(answers), default: other }
 }

@@ -7,7 +7,7 @@ async function call(method, path, body) {
     headers: {
       Authorization: 'Bearer ' + process.argv[2],
       'Content-Type': 'application/json',
-      'Idempotency-Key': crypto.randomUUID(), // To repeat a call, send the same one again.
+      'Idempotency-Key': crypto.randomUUID(), // Reuse the same value when you retry.
     },
     body: body && JSON.stringify(body),
   })
@@ -24,22 +24,22 @@ const event = await call('GET', '/events/' + eventId)
 const { ticketType, prices } = event.ticketTypes.find(type => type.isOnSale && !type.isSoldOut)
 const { priceType } = prices.find(price => !price.party && !price.fromCount && !price.needsProof)
 
-// 2. Hold one place. Nobody else can buy it now.
+// 2. Hold one seat so that no one else can buy it.
 const hold = await call('POST', '/holds', {
   tickets: [{ eventId, ticketType, priceType, count: 1 }],
 })
 
-// 3. Here your program takes hold.totalMinor from its customer. Then it makes the order.
+// 3. Charge the customer hold.totalMinor here, then create the order.
 const order = await call('POST', '/orders', {
   holdId: hold.holdId,
   payments: [{ method: 'card', amountMinor: hold.totalMinor, reference: 'first try' }],
 })
 
-// 4. Fetch the ticket. Its code goes into a QR code.
+// 4. Fetch the ticket. Show its code as a QR code.
 const { tickets } = await call('GET', '/orders/' + order.orderId + '/tickets')
 console.log('Sold:', order.number, event.name, tickets[0].placeLabel, tickets[0].code)
 
-// 5. This was only a try, so void the sale.
+// 5. This was only a test, so void the sale.
 const { status } = await call('POST', '/orders/' + order.orderId + '/cancel')
 console.log('The order is now', status)
 `

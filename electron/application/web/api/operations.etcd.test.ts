@@ -287,13 +287,13 @@ it.each([
   },
 )
 
-it('names the fields that a ticket needs, and takes at most 100 places in one call', async () => {
+it('names the fields that a ticket needs, and takes at most 100 tickets in one call', async () => {
   const messageOf = async (tickets: object[]) =>
     (await programAt(venue.till.api, keys.sell)('POST /holds', { tickets })).body.message
   expect(await messageOf([{ eventId, count: 1 }])).toContain(
     'tickets.0: needs eventId, ticketType and priceType',
   )
-  expect(await messageOf([...standing(60), ...standing(41)])).toContain('at most 100 places')
+  expect(await messageOf([...standing(60), ...standing(41)])).toContain('at most 100 tickets')
 })
 
 it('says which ticket type is sold out while another has places', async () => {

@@ -55,23 +55,23 @@ export const apiPage = (address: string): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>The box office’s API</title>
+<title>Box office API</title>
 <style>${style}</style>
 <main>
-<h1>The box office’s API</h1>
-<p>Programs sell here by the same rules as the counter. Every call is under ${code(address)}, and
-<a href="${address}/openapi.json">openapi.json</a> describes each field, and lists each call’s error codes.</p>
+<h1>Box office API</h1>
+<p>Sales through this API follow the same rules as sales at the counter. All endpoints are under ${code(address)}, and
+<a href="${address}/openapi.json">openapi.json</a> describes every field and lists each endpoint’s error codes.</p>
 <p>${
   address.startsWith('https:')
     ? 'This connection is encrypted.'
-    : '<strong>This connection is not encrypted.</strong> Whoever can listen to the network between you and this till can read keys, passwords, names and tickets.'
+    : '<strong>This connection is not encrypted.</strong> Anyone who can intercept traffic between you and this till can read keys, passwords, names and tickets.'
 }</p>
 
 <h2>Sell your first ticket</h2>
 <ol>
-<li>Ask an admin for a key with the task <em>Sell</em> (<em>Admin → Other programs</em>).</li>
+<li>Ask an admin for a key with the task <em>Sell</em> (<em>Admin → Integrations</em>).</li>
 <li>Save this script as ${code('sell.mjs')}.</li>
-<li>With Node.js 20 or newer, run ${code('node sell.mjs YOUR-KEY')}. It makes a real sale, and voids it again.</li>
+<li>With Node.js 20 or newer, run ${code('node sell.mjs YOUR-KEY')}. It makes a real sale and then voids it.</li>
 </ol>
 <pre id="example">${code(exampleScript(address))}</pre>
 
@@ -79,58 +79,58 @@ export const apiPage = (address: string): string => `<!doctype html>
 <ul>
 <li><strong>Key.</strong> Send ${code('Authorization: Bearer KEY')}. A key for reading events or sales also works as
 ${code('?key=KEY')}, for calendars, spreadsheets and web pages.</li>
-<li><strong>Exactly once.</strong> Every call but GET needs an ${code('Idempotency-Key')}. Without an answer, or after a
-status of 500 or more, repeat the call with the same one, at any till. For a day you get the first answer again, even a refusal,
-with the header ${code('Idempotent-Replayed')}. So a corrected call needs a new one.</li>
-<li><strong>Money</strong> is a whole number of the currency’s smallest unit. Your program takes the money and reports it;
-there is no cash. If the order is refused, or you void it, your program gives the money back. For free tickets, report a card
+<li><strong>Exactly once.</strong> Every request except GET needs an ${code('Idempotency-Key')}. If you get no response, or a
+status of 500 or above, retry with the same value at any till. For one day, a retry returns the original response, even if it was an error,
+with the header ${code('Idempotent-Replayed')}. A corrected request therefore needs a new value.</li>
+<li><strong>Money</strong> is given as an integer in the currency’s smallest unit. Your program takes the payment and reports it;
+cash is not supported. If the order is refused or you void it, your program must refund the customer. For free tickets, report a card
 payment of 0.</li>
-<li><strong>Holds</strong> take all places or none. For a certain seat, give ${code('areaId')} and ${code('slot')} from the plan
-instead of ${code('count')}. ${code('SEAT_TAKEN')} lists those that clash in ${code('details.taken')}. A hold ends at its
-${code('until')}, and you can change and extend it before. A key may keep only its share of an event unpaid.</li>
+<li><strong>Holds</strong> include all the requested seats or none. For a specific seat, send ${code('areaId')} and ${code('slot')} from the seating plan
+instead of ${code('count')}. ${code('SEAT_TAKEN')} lists the unavailable seats in ${code('details.taken')}. A hold expires at its
+${code('until')} time, and can be changed or extended before then. Each key can hold only a limited share of an event without payment.</li>
 <li><strong>Reservations.</strong> An order without ${code('payments')} is reserved for ${code('reserveMinutes')}. Pay its
-${code('dueMinor')} later, or let the customer pay at the counter. This is also how you learn the sum with ${code('vouchers')}.</li>
-<li><strong>Times</strong> in answers are UTC. You may send any offset; in a query, write ${code('+')} as ${code('%2B')}.</li>
-<li><strong>Prices.</strong> Advertise an event’s ${code('fromMinor')}. A price with ${code('needsProof')} is only for those who
-are eligible, such as a child or a carer: say so in your shop, or leave it out.</li>
-<li><strong>Guests.</strong> Give an order ${code('guest: { name, email }')}, also for a guest who has bought before. Then
-${code('POST /orders/ORDER/mail')} has the house send the tickets.</li>
-<li><strong>Refunds.</strong> Ask ${code('GET /orders/changes?after=POSITION')} every minute. For each of an order’s ${code('refunds')} that is
+${code('dueMinor')} later, or let the customer pay at the counter. This is also how you find out the total after applying ${code('vouchers')}.</li>
+<li><strong>Times</strong> in responses are in UTC. You may send any offset; in a query, write ${code('+')} as ${code('%2B')}.</li>
+<li><strong>Prices.</strong> Advertise an event’s ${code('fromMinor')}. A price with ${code('needsProof')} is only for eligible
+customers, such as children or carers. Make this clear in your shop, or do not offer the price.</li>
+<li><strong>Guest checkout.</strong> Include ${code('guest: { name, email }')} in the order, even for a returning customer. Then call
+${code('POST /orders/ORDER/mail')} to have the venue email the tickets.</li>
+<li><strong>Refunds.</strong> Poll ${code('GET /orders/changes?after=POSITION')} every minute. For each of an order’s ${code('refunds')} that is
 ${code('due')} and ${code('isYours')}, first call ${code('POST /orders/ORDER/refunds')}, and send the money only if that succeeds.
-The counter may have paid it.</li>
-<li><strong>No supervisor.</strong> Comps, other refunds and late voids stay with the box office.</li>
-<li><strong>Limit.</strong> ${code('RateLimit-Remaining')} says how many calls are left for ${code('RateLimit-Reset')} seconds.</li>
-<li>Answers may get more fields. Ignore those that you do not know.</li>
+The counter may already have paid it.</li>
+<li><strong>No supervisor approval.</strong> Comps, other refunds and late voids must be handled by the box office.</li>
+<li><strong>Rate limit.</strong> ${code('RateLimit-Remaining')} is the number of requests left for the next ${code('RateLimit-Reset')} seconds.</li>
+<li>New fields may be added to responses. Ignore any that you do not recognise.</li>
 </ul>
 
 <h2>Follow an event</h2>
-<p>A WebSocket first gets the availability, then each change. Keep the last ${code('position')}. After a break, connect with
-${code('&after=POSITION')}: you get what you missed, or the availability again. A client that does not read is dropped,
-and the close code 4401 says that the key is revoked.</p>
-<p>Here the key stands in the address, so it must be one for <em>Read events</em>. Any other goes into the header. Without a
-WebSocket, call ${code('GET /events/EVENT/changes?after=POSITION')} again and again: it waits for the next change.</p>
+<p>A WebSocket receives the current availability, followed by each change. Store the last ${code('position')}. If the connection drops, reconnect with
+${code('&after=POSITION')} to receive either the changes you missed or the full availability. Clients that stop reading are disconnected.
+Close code 4401 means that the key has been revoked.</p>
+<p>This example puts the key in the URL, so it must be a <em>Read events</em> key. Send any other key in the header. Without a
+WebSocket, call ${code('GET /events/EVENT/changes?after=POSITION')} in a loop; each request waits for the next change.</p>
 <pre>${code(`const socket = new WebSocket('${address.replace('http', 'ws')}/events/EVENT/changes?key=KEY')
 socket.onmessage = ({ data }) => console.log(JSON.parse(data))
 // { type: 'availability', position, left, areas: [{ areaId, notFree: 'BQ==' }] }
 // { type: 'change', position, left, areas: [{ areaId, notFree: [7, 8], free: [2] }], isEdited }
 
-// The availability has one bit for each place that is not free: 'BQ==' is slots 0 and 2.
+// The availability has one bit for each unavailable seat: 'BQ==' means slots 0 and 2.
 const bits = atob(area.notFree)
 const isFree = slot => !((bits.charCodeAt(slot >> 3) >> (slot & 7)) & 1)`)}</pre>
 
 <h2>Feeds</h2>
-<p>Give these addresses to a calendar, a web site or a spreadsheet. The last one needs a key for <em>Read sales</em>.</p>
+<p>Use these URLs in a calendar, website or spreadsheet. The last one needs a key for <em>Read sales</em>.</p>
 <pre>${code(['events.ics?key=KEY', 'events.jsonld?key=KEY', 'sales.csv?key=KEY&by=order'].map(feed => `${address}/feeds/${feed}`).join('\n'))}</pre>
-<p>In the sales by event, ${code('starts')} is UTC, and ${code('sold')} is the share of the places that are sold, from 0 to 1.
-${code('startsLocal')} and ${code('soldPercent')} say the same on the house’s clock and in per cent.</p>
+<p>In the sales by event, ${code('starts')} is in UTC, and ${code('sold')} is the fraction of seats sold, from 0 to 1.
+${code('startsLocal')} and ${code('soldPercent')} give the same values in the venue’s time zone and as a percentage.</p>
 
-<h2>Calls</h2>
-<p>The fields of a GET go into the query, all others into a JSON body. Those with ${code('?')} may be left out.</p>
+<h2>Endpoints</h2>
+<p>Send fields in the query string for GET requests, and in a JSON body otherwise. Fields marked ${code('?')} are optional.</p>
 ${calls(apiOperations.filter(({ name, servedBy }) => name === servedBy))}
 
 <h2>Errors</h2>
-<p>Every error is ${code('{ code, message, next, details }')}: what happened, and what to do. Beside the counter’s refusals,
-such as ${code('SOLD_OUT')}, ${code('HOLD_EXPIRED')} or ${code('PAYMENT_WRONG')}, there are these:</p>
+<p>Every error has the form ${code('{ code, message, next, details }')}, which explains what happened and what to do next. In addition to the errors shared with the counter,
+such as ${code('SOLD_OUT')}, ${code('HOLD_EXPIRED')} or ${code('PAYMENT_WRONG')}, the API can return the following:</p>
 ${table(
   ['Code', 'Status', 'Meaning'],
   Object.entries(apiErrors).map(([name, { status, what, next }]) => [
@@ -140,8 +140,8 @@ ${table(
   ]),
 )}
 
-<h2>Paths of E-Ticket and of the reservation system</h2>
-<p>Ids go into the query or the body. ${code('/subscribe-to-event?eventId=EVENT')} is also a WebSocket.</p>
+<h2>E-Ticket and reservation system paths</h2>
+<p>Send ids in the query string or the body. ${code('/subscribe-to-event?eventId=EVENT')} is also a WebSocket.</p>
 ${calls(apiOperations.filter(({ name, servedBy }) => name !== servedBy))}
 </main>
 </html>

@@ -16,7 +16,7 @@ export function serveFiles(files: PageFiles, access: Access, log: Log): RequestL
   async function answer({ method, headers, url = '' }: IncomingMessage): Promise<Answer> {
     const denial = access.toFiles(headers)
     if (denial) {
-      log.warn({ 'event.action': 'request-denied', 'event.reason': denial }, 'a request was turned away')
+      log.warn({ 'event.action': 'request-denied', 'event.reason': denial }, 'a request was rejected')
       return empty(403)
     }
     if (method !== 'GET' && method !== 'HEAD') return empty(405, { allow: 'GET, HEAD' })
@@ -37,7 +37,10 @@ export function serveFiles(files: PageFiles, access: Access, log: Log): RequestL
         body,
       }
     } catch (error) {
-      log.error({ 'event.action': 'page-file-unreadable', err: error }, 'a file of the page cannot be read')
+      log.error(
+        { 'event.action': 'page-file-unreadable', err: error },
+        'could not read one of the page’s files',
+      )
       return address === '/' ? beingReplaced : empty(500)
     }
   }

@@ -20,10 +20,7 @@ export function serveSockets(
     if (pathname !== '/rpc') return refuse(socket, 404)
     const denial = access.toSocket(headers, searchParams.get('token'))
     if (denial) {
-      log.warn(
-        { 'event.action': 'connection-denied', 'event.reason': denial },
-        'a connection was turned away',
-      )
+      log.warn({ 'event.action': 'connection-denied', 'event.reason': denial }, 'a connection was rejected')
       return refuse(socket, 403)
     }
     sockets.handleUpgrade(request, socket, head, connected => {

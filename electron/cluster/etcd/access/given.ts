@@ -14,12 +14,12 @@ export const accessOptions = {
 } as const
 
 /** Their `--help` text. There is no password flag, because every user of the computer can read flags. */
-export const accessHelp = `  --endpoints URLS   the cluster's client URLs, separated by commas; an embedded cluster unless told
-  --cacert FILE      the authority that vouches for its nodes; else those this computer trusts
-  --cert FILE        the certificate this till shows them, and with --key FILE its key
-  --user NAME        who signs in, with the password from --password-file FILE or TICKETCD_PASSWORD
-  --namespace NAME   what stands before every key; else ticketcd/
-Each of these can stand in the environment instead: TICKETCD_ENDPOINTS, TICKETCD_CACERT and so on.`
+export const accessHelp = `  --endpoints URLS   the cluster's client URLs, separated by commas (default: an embedded cluster)
+  --cacert FILE      the CA certificate for its nodes (default: the CAs that this computer trusts)
+  --cert FILE        this till's client certificate; give its private key with --key FILE
+  --user NAME        the etcd user, with the password from --password-file FILE or TICKETCD_PASSWORD
+  --namespace NAME   the prefix for every key (default: ticketcd/)
+You can also set these as environment variables: TICKETCD_ENDPOINTS, TICKETCD_CACERT and so on.`
 
 type Given = { readonly [name in keyof typeof accessOptions]?: string | boolean | undefined }
 

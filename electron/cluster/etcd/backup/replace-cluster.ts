@@ -125,11 +125,11 @@ export async function startReplaced<T extends { stop(): Promise<void> }>(
     })
     log.warn(
       { 'event.action': 'cluster-restored', 'file.path': planned.aside },
-      'a backup took the cluster’s place',
+      'replaced the cluster with a backup',
     )
     return cluster
   } catch (error) {
-    log.error({ 'event.action': 'restore-failed', err: error }, 'the restored cluster does not start')
+    log.error({ 'event.action': 'restore-failed', err: error }, 'the restored cluster failed to start')
     if (!(await undoReplacement(dataDir, log))) throw error
     return start(messageIn(error))
   }

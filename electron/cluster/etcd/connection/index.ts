@@ -147,7 +147,7 @@ export function connect(options: ConnectOptions): Connection {
         if (error instanceof ClusterFailure && error.reason === 'malformed')
           log.error(
             { 'event.action': 'request-malformed', 'error.message': error.message, shape: shapeOf(txn) },
-            'the cluster was sent a transaction that it cannot take, which is a fault of this application',
+            'the cluster was sent a transaction that it cannot accept; this is a bug in the application',
           )
         throw error
       }

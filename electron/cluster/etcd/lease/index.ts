@@ -68,7 +68,7 @@ export async function keepLease(connection: Connection, options: KeepLeaseOption
       } catch (error) {
         log.debug(
           { 'event.action': 'lease-not-revoked', err: error },
-          'could not end a lease; it will end by itself',
+          'could not revoke a lease; it will expire automatically',
         )
       }
     },

@@ -42,7 +42,7 @@ export async function unknownSettings(binary: EtcdBinary, cluster: ClusterFile, 
     unknown.push(name)
     log.warn(
       { 'event.action': 'etcd-setting-unknown', 'service.version': version },
-      `etcd ${version} does not know ${name}; the nodes run without it`,
+      `etcd ${version} does not support ${name}; the nodes run without it`,
     )
   }
 }

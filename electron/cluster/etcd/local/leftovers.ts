@@ -28,7 +28,7 @@ export async function endLeftovers(recordPath: string, log: Log): Promise<void> 
   await rm(recordPath, { force: true })
   log.warn(
     { 'event.action': 'cluster-leftovers-ended' },
-    'an earlier run was not closed; made sure that its nodes have ended',
+    'the previous run did not shut down cleanly; made sure that its nodes have stopped',
   )
 }
 
@@ -39,7 +39,7 @@ async function readRecord(path: string, log: Log): Promise<ProcessRecord | undef
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     if (!(error instanceof SyntaxError)) throw dataFolderFailure(path, error)
     // The record is written atomically, so only a power cut can break it, and no process survives that.
-    log.warn({ 'error.message': error.message, 'file.path': path }, 'the record of running nodes is broken')
+    log.warn({ 'error.message': error.message, 'file.path': path }, 'the record of running nodes is corrupt')
     return undefined
   }
 }

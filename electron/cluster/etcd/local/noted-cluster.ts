@@ -61,10 +61,7 @@ export async function noteCluster(
   const note = () => change(cluster => ({ ...cluster, nodes: cluster.nodes.map(noted) }))
   const noteOrLog = () =>
     note().catch((error: unknown) =>
-      log.warn(
-        { 'event.action': 'nodes-not-noted', err: error },
-        'could not note how far the nodes have come',
-      ),
+      log.warn({ 'event.action': 'nodes-not-noted', err: error }, 'could not record the nodes’ progress'),
     )
 
   await note()

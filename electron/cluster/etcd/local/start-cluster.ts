@@ -112,7 +112,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
     if (drawn.nodes.length !== options.nodes) {
       log.info(
         { 'event.action': 'cluster-size-kept' },
-        `the cluster has ${drawn.nodes.length} nodes and keeps them`,
+        `the cluster already has ${drawn.nodes.length} nodes and will keep them`,
       )
     }
     const owner = await identifySelf()
@@ -144,7 +144,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
     const later = slowerMs > 4 * tillLoadsMs ? setTimeout(startSpare, tillLoadsMs) : void startSpare()
     log.info(
       { 'event.action': 'cluster-started', 'event.duration_ms': Math.round(performance.now() - begun) },
-      'the embedded cluster answers',
+      'the embedded cluster is ready',
     )
     const voting = starting.map(({ node }) => node.name)
     const cluster = await noteCluster(drawn, voting, { dataDir, log, onNote: supervision.note })
@@ -272,7 +272,7 @@ function logEvent(log: Log, event: NodeEvent): void {
   if (event.type === 'data-lost') {
     log.error(
       { 'event.action': 'node-data-lost', 'service.node.name': event.name },
-      'a node has lost its data and is not started; another one takes its place',
+      'a node has lost its data and will be replaced instead of started',
     )
     return
   }
@@ -284,7 +284,7 @@ function logEvent(log: Log, event: NodeEvent): void {
       'error.message': event.problem ?? event.signal,
     },
     event.restartInMs === undefined
-      ? 'a node ended, as it was told'
-      : `node ended; started again in ${event.restartInMs} ms`,
+      ? 'a node stopped as requested'
+      : `node exited; restarting in ${event.restartInMs} ms`,
   )
 }

@@ -46,7 +46,7 @@ export function supervise(log: Log, onEvent: (event: NodeEvent) => void): Superv
       if (ending.signal.aborted) return
       log.error(
         { 'event.action': 'cluster-supervisor-lost' },
-        'the supervisor of the nodes ended; starting another',
+        'the node supervisor exited; starting a new one',
       )
       await endLeftovers(plan.recordPath, log)
       for (const name of running) {

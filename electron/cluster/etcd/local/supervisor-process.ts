@@ -25,7 +25,7 @@ export function spawnSupervisor(log: Log, onEvent: (event: NodeEvent) => void): 
     windowsHide: true,
   })
   child.stdin.on('error', error =>
-    log.warn({ 'error.message': error.message }, 'the supervisor does not listen'),
+    log.warn({ 'error.message': error.message }, 'the supervisor is not listening'),
   )
   createInterface({ input: child.stdout }).on('line', line => onEvent(JSON.parse(line)))
   createInterface({ input: child.stderr }).on('line', line =>

@@ -96,7 +96,7 @@ export function keepInvitations({ identity, memory, sight, log }: Parts) {
         const joined = { ...roster, computers: { [id]: entry, ...roster.computers } }
         return { roll: invitation.keepsData ? withKeepsData(joined, id, true) : joined }
       })
-      log.info({ 'event.action': 'computer-joined' }, `${host} has joined the house`)
+      log.info({ 'event.action': 'computer-joined' }, `${host} has joined the venue`)
       return { is: 'joined', roll: memory.now.roll }
     },
   }

@@ -13,7 +13,7 @@ export function openBeacon(
   const socket = createSocket({ type: 'udp4', reuseAddr: true })
   let isOpen = false
   socket.on('error', err =>
-    own.log.warn({ 'event.action': 'beacon-failed', err }, 'cannot find computers by a broadcast'),
+    own.log.warn({ 'event.action': 'beacon-failed', err }, 'cannot discover computers by broadcast'),
   )
   socket.on('message', (bytes, { address }) => {
     const [, id, runId] = beacon.exec(bytes.toString()) ?? []

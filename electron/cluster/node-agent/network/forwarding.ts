@@ -23,7 +23,7 @@ export function forwarding({ memory, log }: Parts, links: Links): () => void {
       servers.delete(port)
       // Another till on this machine may forward the port already, and then it serves both.
       if (!taken.has(port))
-        log.warn({ 'event.action': 'port-not-forwarded', err }, `another program has port ${port}`)
+        log.warn({ 'event.action': 'port-not-forwarded', err }, `port ${port} is in use by another program`)
       taken.add(port)
     })
   }

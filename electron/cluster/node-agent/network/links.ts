@@ -56,7 +56,7 @@ export function keepLinks(
     known?.close()
     links.set(id, link)
     const name = nameIn(memory.now.roll, id)
-    log.info({ 'event.action': 'computer-linked', 'server.address': link.address }, `${name} answers`)
+    log.info({ 'event.action': 'computer-linked', 'server.address': link.address }, `${name} is reachable`)
     on.change()
     await link.listen(message => {
       if (links.get(id) !== link) return
@@ -65,7 +65,7 @@ export function keepLinks(
     })
     if (links.get(id) !== link) return
     links.delete(id)
-    log.info({ 'event.action': 'computer-silent' }, `${name} does not answer any more`)
+    log.info({ 'event.action': 'computer-silent' }, `${name} is no longer reachable`)
     on.change()
     await memory.save().catch(() => {})
   }

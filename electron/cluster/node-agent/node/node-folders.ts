@@ -45,7 +45,7 @@ export async function clearFormerNodes(
       await rename(path, join(aside, name))
       log.warn(
         { 'event.action': 'node-put-aside', 'file.path': aside },
-        'put the data of an earlier generation aside',
+        'moved the data from an earlier generation aside',
       )
     }
   }

@@ -74,7 +74,10 @@ export function tendNode(
   function failed(tended: Tended, problem: string | undefined): void {
     tended.problem = problem
     restsUntil = performance.now() + Math.min(15_000, 250 * 2 ** tended.failures++)
-    log.warn({ 'event.action': 'node-failed', 'error.message': problem }, 'this computer’s node does not run')
+    log.warn(
+      { 'event.action': 'node-failed', 'error.message': problem },
+      'this computer’s node is not running',
+    )
   }
 
   /** @returns undefined if it has stopped the node */

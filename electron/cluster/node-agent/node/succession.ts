@@ -78,7 +78,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
         roll: merged(roster, { ...withKeepsData(roster, identity.id, true), generation }),
         owes: owed,
       }))
-      log.warn({ 'event.action': 'generation-begun' }, `began generation ${begun.number} of the house`)
+      log.warn({ 'event.action': 'generation-begun' }, `started generation ${begun.number} of the cluster`)
     }
   }
 
@@ -122,7 +122,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
           await snapshotNode(data, snapshot, { binary: await parts.etcd(), log }).catch((err: unknown) => {
             log.warn(
               { 'event.action': 'log-unreadable', err },
-              'goes on without the end of the log; the journals have it',
+              'continuing without the end of the log; those changes are in the journals',
             )
             return snapshotDatabase(data, snapshot)
           })

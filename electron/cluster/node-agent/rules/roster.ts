@@ -110,7 +110,7 @@ export const majorityIn = (roster: Roster): number => Math.floor(votersIn(roster
 /** Nothing ever leaves the roll, so every id that it names has an entry. */
 export function entryOf({ computers }: Roster, id: string): Entry {
   const found = computers[id]
-  if (!found) throw new Error(`The roll has no computer ${id}.`)
+  if (!found) throw new Error(`The roster has no computer ${id}.`)
   return found
 }
 

@@ -53,8 +53,8 @@ it('ends with 0 and says so where every rule holds', async () => {
     status: 0,
     out: [
       expect.stringContaining('1 order, 1 claim,'),
-      'All orders together come to €40.00.',
-      'Every rule holds.',
+      'The total of all orders is €40.00.',
+      'All checks passed.',
     ],
     err: [],
   })
@@ -85,7 +85,9 @@ it('ends with 1 and names what is wrong, at the revision that was asked for', as
   ])
   const told = await audit(connection)
   expect(told.status).toBe(1)
-  expect(told.out.join('\n')).toContain('unreadable-value: Every value must be valid JSON in the format expected for its key.')
+  expect(told.out.join('\n')).toContain(
+    'unreadable-value: Every value must be valid JSON in the format expected for its key.',
+  )
 })
 
 it('asks every running terminal what it shows, and compares', async () => {
@@ -99,7 +101,7 @@ it('asks every running terminal what it shows, and compares', async () => {
     terminals: { same: [terminalId], differ: [], silent: [] },
   })
   expect((await audit(connection, { terminals: true })).out.at(-1)).toBe(
-    `Shown by ${terminalId}: what the cluster has.`,
+    `The data on ${terminalId} matches the cluster.`,
   )
 })
 

@@ -14,13 +14,13 @@ const nobody = { same: [], differ: [], silent: [] }
 /** `cli audit`: reads everything at one revision and checks every invariant. */
 export const auditCommand: Command = {
   usage: '[--revision N | --terminals]',
-  help: `Reads the whole keyspace at one revision and checks it, independently of the code that wrote it: who has each place,
-leases, money, order and receipt numbers, the chain of audit records, purchases, and the shape of every value. Each
-problem is listed with its keys. The exit status is 0 only if there are none. What a restore has left open is named too,
-and does not change the exit status.
+  help: `Reads the whole keyspace at one revision and checks it independently of the code that wrote it. The checks cover seat
+ownership, leases, money, order and receipt numbers, the audit chain, purchases and the format of every value. Each
+problem is listed with its keys, and the exit status is 0 only if there are none. Anything left unresolved by a restore
+is also listed, but does not affect the exit status.
 
-  --revision N   as it was at that revision (default: the newest)
-  --terminals    also compares what every running terminal shows
+  --revision N   checks the data as it was at that revision (default: the latest)
+  --terminals    also compares each running till's data with the cluster
 
 With --json the last line is {"ok","revision","orders","claims","kept":{"EUR"},"violations":[{"rule","keys","detail"}]}.
 With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]}.`,
@@ -33,19 +33,21 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
     const asked = revisionOf(values.revision)
     const tell = progressLines(io, 'Reading the data')
     const onProgress = (keys: number, total: number) => {
-      if (signal.aborted) throw new CommandFailure('Stopped before everything was read.')
+      if (signal.aborted) throw new CommandFailure('Stopped before all the data had been read.')
       tell(keys, total)
     }
     if (asked !== undefined && values.terminals)
       throw new CommandFailure(
-        'Terminals only show the latest state: --terminals cannot be used with --revision.',
+        'Tills only hold the latest state, so --terminals cannot be used with --revision.',
         2,
       )
     const audit = async (connection: Connection, log: Log) => {
       const everywhere = values.terminals ? await askTerminals(connection, log) : undefined
       const isUnasked = values.terminals && !everywhere
       if (isUnasked)
-        io.err('The house’s storage is full, so the terminals cannot be asked. Only the data is checked.')
+        io.err(
+          'The cluster’s storage is full, so the tills cannot be queried. Only the stored data will be checked.',
+        )
       const result = await auditKeyspace(connection, {
         revision: asked,
         ...everywhere,
@@ -71,5 +73,5 @@ function revisionOf(text: string | boolean | undefined): number | undefined {
   if (text === undefined) return undefined
   const revision = Number(text)
   if (Number.isSafeInteger(revision) && revision > 0) return revision
-  throw new CommandFailure(`--revision is a number such as 1200, not "${text}".`, 2)
+  throw new CommandFailure(`--revision must be a number such as 1200, not "${text}".`, 2)
 }

@@ -19,8 +19,8 @@ const result = {
 it('says what was read, and that all is well', () => {
   expect(reportLines(result)).toEqual([
     expect.stringMatching(/^Read 1,234 keys at revision 12: 1 order, 0 claims, \d+ rules, in 1\.3 s\.$/),
-    'All orders together come to €40.00.',
-    'Every rule holds.',
+    'The total of all orders is €40.00.',
+    'All checks passed.',
   ])
 })
 

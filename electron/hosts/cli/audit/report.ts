@@ -18,10 +18,10 @@ export function reportLines(result: AuditResult): string[] {
     `Read ${counted(keys, 'key')} at revision ${revision}: ${counted(orders, 'order')}, ` +
     `${counted(claims, 'claim')}, ${counted(sentences.size, 'rule')}, in ${seconds.toFixed(1)} s.`
   const money = Object.entries(kept).map(([currency, minor]) => formatMoney(minor, currency))
-  const read = money.length > 0 ? [checked, `All orders together come to ${money.join(' and ')}.`] : [checked]
+  const read = money.length > 0 ? [checked, `The total of all orders is ${money.join(' and ')}.`] : [checked]
   const open = [...leftOpenLines(result), ...(result.isHalfFilled ? ['', integrityCheckText.halfFilled] : [])]
   if (violations.length === 0)
-    return [...read, open.length > 0 ? 'No rule is broken.' : 'Every rule holds.', ...open]
+    return [...read, open.length > 0 ? 'No violations were found.' : 'All checks passed.', ...open]
   const byRule = new Map<string, Violation[]>()
   for (const violation of violations) {
     const found = byRule.get(violation.rule) ?? []
@@ -66,11 +66,11 @@ export function terminalLines(terminals: ComparedTerminals | undefined): string[
   if (!terminals) return []
   const { same, differ, silent } = terminals
   const said = [
-    [same, 'what the cluster has'],
-    [differ, 'something different from the cluster'],
-    [silent, 'nothing, because there was no answer'],
+    [same, 'matches the cluster'],
+    [differ, 'differs from the cluster'],
+    [silent, 'could not be checked, because there was no response'],
   ] as const
-  return said.flatMap(([ids, what]) => (ids.length > 0 ? `Shown by ${ids.join(', ')}: ${what}.` : []))
+  return said.flatMap(([ids, what]) => (ids.length > 0 ? `The data on ${ids.join(', ')} ${what}.` : []))
 }
 
 function rulesLines(rule: string, found: readonly Violation[]): string[] {

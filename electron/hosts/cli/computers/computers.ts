@@ -16,13 +16,13 @@ const changesWithinMs = 10 * 60_000
 
 export const computersCommand: Command = {
   usage: '[--votes 1|3] [--sell-here]',
-  help: `Lists the house's computers, and says whether it can sell and how many computers may fail.
+  help: `Lists the venue's computers, and shows whether sales are possible and how many computers can fail without stopping them.
 
-  --votes 3          gives three computers a vote each: two of them must then be on whenever anybody sells
-  --votes 1          goes back to one main computer and a copy. If this computer votes, it is the main one
-  --sell-here        answers the question after a power cut: nobody has taken over at the silent computer
+  --votes 3          makes three computers voting nodes; two of them must then be running for any till to sell
+  --votes 1          returns to one primary and a standby; if this computer is a voting node, it becomes the primary
+  --sell-here        confirms, after a power cut, that no one has failed over to the unreachable computer
 
-It ends when the change is done. With --json the last line is {"canSell","mayFail","computers":[{"till","role","isOn"}],"ok"}.`,
+The command exits when the change is complete. With --json the last line is {"canSell","mayFail","computers":[{"till","role","isOn"}],"ok"}.`,
   options: { votes: { type: 'string' }, 'sell-here': { type: 'boolean' } },
 
   async run(invocation) {
@@ -66,13 +66,15 @@ async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocati
     5_000,
   )
   await nodeAgent.ask('setVotes', { votes })
-  invocation.io.err('The computers change their votes. Selling goes on.')
+  invocation.io.err('Changing the voting nodes. Sales can continue.')
   const isDone = ({ computers, isChanging }: Topology) =>
     !isChanging &&
     computers.some(({ node }) => node === 'leads') &&
     computers.filter(({ role }) => role === 'voter').length === votes
   if (!isDone(await topologyWhen(nodeAgent, isDone, changesWithinMs)))
-    throw new CommandFailure('The change is not done yet. It goes on by itself while the computers are on.')
+    throw new CommandFailure(
+      'The change is not complete yet. It will continue automatically while the computers are on.',
+    )
   const entry = {
     actor: commandActor().username,
     action: 'votes-chosen',
@@ -123,11 +125,11 @@ function linesOf({ computers, canSell, mayFail, stop, alarm }: Seen): string[] {
   const rows = computers.map(({ name, role, isOn, node, problem }) =>
     [name.padEnd(width), role.padEnd(5), isOn ? 'on ' : 'off', node, problem].filter(Boolean).join('  '),
   )
-  const why = alarm === 'NOSPACE' ? 'The house’s storage is full.' : 'Stored data is damaged.'
-  if (alarm) return [...rows, `Selling is stopped. ${why} See Cluster → Health.`]
-  if (!canSell) return [...rows, `Selling is stopped. ${stop ? stopSentence(stop) : 'No node answers.'}`]
+  const why = alarm === 'NOSPACE' ? 'The cluster’s storage is full.' : 'Stored data is damaged.'
+  if (alarm) return [...rows, `Sales have stopped. ${why} See Cluster → Health.`]
+  if (!canSell) return [...rows, `Sales have stopped. ${stop ? stopSentence(stop) : 'No node is reachable.'}`]
   return [
     ...rows,
-    `The house can sell. ${mayFail > 0 ? 'Any one computer may fail.' : 'No computer with a vote may fail now.'}`,
+    `The venue can sell. ${mayFail > 0 ? 'Sales will continue if any one computer fails.' : 'Sales will stop if a voting node fails.'}`,
   ]
 }

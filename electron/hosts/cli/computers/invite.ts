@@ -10,11 +10,11 @@ import { ownFolder } from './own-folder'
 
 export const inviteCommand: Command = {
   usage: '[--keeps-data] [--address IP]',
-  help: `Prints a code with which one more computer joins the house, within half an hour. The application must run on this data
-folder until then.
+  help: `Prints an invitation code that lets one more computer join the venue within half an hour. The application must keep
+running with this data folder until the computer has joined.
 
-  --keeps-data       that computer stays in the house, on a cable, and keeps a copy of everything
-  --address IP       where it reaches this computer; by default this computer's first address
+  --keeps-data       the new computer stores a copy of all data; it must stay on site, on a wired connection
+  --address IP       the address it uses to reach this computer (default: this computer's first address)
 
 With --json the last line is {"code","ok"}.`,
   options: { 'keeps-data': { type: 'boolean' }, address: { type: 'string' } },
@@ -27,7 +27,9 @@ With --json the last line is {"code","ok"}.`,
       throw new CommandFailure(`--address takes an address such as 192.168.1.20, not "${address}".`, 2)
     const { control } = (await readRunning(dataDir)) ?? {}
     if (!control)
-      throw new CommandFailure(`The application does not run on ${dataDir}. Start it, then invite.`)
+      throw new CommandFailure(
+        `The application is not running with ${dataDir}. Start it, then run invite again.`,
+      )
     const till = await callAt<TillOrders>(control)
     const wanted = { by: commandActor().username, address, keepsData: values['keeps-data'] === true }
     const code = await till.ask('invite', wanted).finally(till.close)

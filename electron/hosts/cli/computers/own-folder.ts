@@ -5,6 +5,9 @@ export function ownFolder(command: string, { flags, positionals }: Invocation): 
   if (positionals.length > 0)
     throw new CommandFailure(`${command} takes only flags, not "${positionals[0]}".`, 2)
   if (flags.endpoints.length > 0)
-    throw new CommandFailure(`${command} works on this computer's data folder, not with --endpoints.`, 2)
+    throw new CommandFailure(
+      `${command} works on this computer's data folder and cannot be used with --endpoints.`,
+      2,
+    )
   return flags.dataDir
 }

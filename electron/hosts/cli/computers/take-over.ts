@@ -7,9 +7,10 @@ import { hasStarted, topologyWhen, withNodeAgent } from './with-node-agent'
 
 export const takeOverCommand: Command = {
   usage: '',
-  help: `Makes this computer the main one, when too many others are broken or gone. Go and look first: if one of them still runs
-and has only lost its cable, seats will be sold twice. It is refused while a leader answers, and where a computer that
-answers has more data. What the others sold alone comes back when they return.
+  help: `Fails over to this computer, making it the primary, when too many others are broken or missing. Check them in person
+first: if one is still running and has only lost its network connection, seats will be sold twice. The command is refused
+if a leader is reachable, or if a reachable computer has more data. Any sales that the other computers made on their own
+are recovered when they reconnect.
 
 With --json the last line is {"ok"}.`,
   options: {},
@@ -23,7 +24,7 @@ With --json the last line is {"ok"}.`,
     io.out(
       flags.json
         ? JSON.stringify({ ok: true })
-        : 'This computer is now the main one. The others follow it by themselves.',
+        : 'This computer is now the primary. The others will follow it automatically.',
     )
     return 0
   },

@@ -31,18 +31,18 @@ export const hasStarted = ({ stop }: Topology): boolean => stop?.is !== 'startin
 export function stopSentence(stop: Stop): string {
   switch (stop.is) {
     case 'starting':
-      return 'The computers have not chosen a leader yet.'
+      return 'The computers have not elected a leader yet.'
     case 'switch-on':
-      return `Switch on ${stop.needed < stop.names.length ? `${stop.needed} of these: ` : ''}${stop.names.join(', ')}. Selling then starts by itself.`
+      return `Switch on ${stop.needed < stop.names.length ? `${stop.needed} of these: ` : ''}${stop.names.join(', ')}. Sales will then resume automatically.`
     case 'asking':
-      return `No answer from ${stop.names.join(', ')}. If nobody has taken over there, run: computers --sell-here`
+      return `Cannot reach ${stop.names.join(', ')}. If no one has failed over there, run: computers --sell-here`
     case 'damaged':
-      return `The data of ${stop.names.join(', ')} is lost or does not start. Take over, or restore a backup.`
+      return `The data on ${stop.names.join(', ')} is lost or cannot be loaded. Fail over with take-over, or restore a backup.`
     case 'taking-over':
-      return 'This computer is taking over.'
+      return 'Failover to this computer is in progress.'
     case 'shut-out':
       return 'This computer was replaced or reported stolen. Start it with --join and a new code.'
     case 'clone':
-      return 'This computer is a clone of one that runs. Start it with --join and a code of its own.'
+      return 'This computer is a clone of another running computer. Start it with --join and a new code.'
   }
 }

@@ -23,23 +23,23 @@ const interrupted = 130
 export const populateCommand: Command = {
   usage: '[--events N] [--users N] [--purchases N] [--seed N] [--config FILE] …',
   help: `Adds users, venues, events, ticket types, purchases, favourites and notifications to the cluster, all
-generated from a seed: the same settings make the same keys. Existing data is not changed. If a run is stopped, for
+generated from a seed: the same settings produce the same keys. Existing data is not changed. If a run is stopped, for
 example with Ctrl+C, run it again with the same settings to continue.
 
   --events N  --users N  --purchases N    how many (200, 1000, 2000)
-  --seed N                                another seed makes other data (1)
+  --seed N                                a different seed generates different data (1)
   --admin-probability P                   share of users who are admins (0.01)
   --favourite-probability P               share of users with a favourite event (0.2)
   --notification-probability P            share of users to notify when an event runs low (0.2)
   --trigger-probability P                 share of these notifications already delivered (0.3)
   --seated-probability P                  share of events with numbered seats (0.1)
-  --locations A,B,…  --types A,B,…        event locations, each with a venue of its own (12), and event types
+  --locations A,B,…  --types A,B,…        event locations, each with its own hall (12), and event types
   --ticket-types A,B,…                    names of the ticket types (pink,blue,green,red)
-  --tickets-min N  --tickets-max N        places of a ticket type without numbered seats (50 to 400)
+  --tickets-min N  --tickets-max N        capacity of a ticket type without numbered seats (50 to 400)
   --price-min P  --price-max P            adult price, in the currency (8 to 90)
-  --from DAY  --to DAY                    when purchases were made (90 days up to today); events come after
+  --from DAY  --to DAY                    when purchases were made (90 days up to today); events take place later
   --currency CODE  --time-zone ZONE       (EUR, Europe/Lisbon)
-  --password TEXT                         everybody's password (populate); they share one hash, so use it only for trying things out
+  --password TEXT                         the password for all users (populate); they share one hash, so use it only for testing
   --config FILE                           all of this as JSON, {"events":200,"adminProbability":0.01,"types":["Talk"]};
                                           flags take precedence
 
@@ -65,7 +65,7 @@ With --json the last line is {"keys","seconds","keysPerSecond"}.`,
 }
 
 const halfWritten =
-  'Run the same command again to continue. Until then its last orders are half written, which the audit reports.'
+  'Run the same command again to continue. Until then, its last orders are incomplete and the audit will report them.'
 
 async function populate(
   { connection, log }: Uses<'connection' | 'log'>,
@@ -75,7 +75,7 @@ async function populate(
   const startedAt = performance.now()
   const { settings, batchesDone } = await settingsOfRun(connection, said)
   if (Date.parse(settings.to) > Date.now())
-    io.err(`--to ${settings.to} is still to come, so some orders will be dated in the future.`)
+    io.err(`--to ${settings.to} is in the future, so some orders will have future dates.`)
   const run = nameOf(settings)
   const population = createPopulation(settings, await sharedHash(settings))
   await extendLists(connection, settings, population.venues)
@@ -123,7 +123,7 @@ async function shelveThePast({ connection, log }: Uses<'connection' | 'log'>): P
 
 function mixedUp(error: KeyTaken): CommandFailure {
   return new CommandFailure(
-    `${error.key} already exists, from other settings: choose another --seed to add more data.`,
+    `${error.key} already exists and was generated with different settings. Choose another --seed to add more data.`,
     1,
     { cause: error },
   )
@@ -164,12 +164,12 @@ async function readSettings(file: string): Promise<Record<string, unknown>> {
   try {
     json = JSON.parse(await readFile(file, 'utf8'))
   } catch (error) {
-    const problem = error instanceof SyntaxError ? 'is not JSON' : `cannot be read: ${whyNot(error)}`
+    const problem = error instanceof SyntaxError ? 'is not valid JSON' : `cannot be read: ${whyNot(error)}`
     throw new CommandFailure(`The settings file ${file} ${problem}.`, 2, { cause: error })
   }
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     throw new CommandFailure(
-      `The settings file ${file} must hold one JSON object, such as {"events":200}.`,
+      `The settings file ${file} must contain one JSON object, such as {"events":200}.`,
       2,
     )
   return { ...json }

@@ -51,7 +51,7 @@ describe('populate', () => {
     const few = ['--events', '1', '--users', '1', '--purchases', '1', '--to', '2999-01-01']
     expect(await answerOf(['populate', ...few, ...(await target()).where])).toMatchObject({
       status: 0,
-      err: ['--to 2999-01-01 is still to come, so some orders will be dated in the future.'],
+      err: ['--to 2999-01-01 is in the future, so some orders will have future dates.'],
     })
   })
 
@@ -98,7 +98,7 @@ describe('populate', () => {
     const { status, err } = await stopped
     expect(status).toBe(130)
     expect(err.at(-1)).toMatch(/^Stopped after \d+ keys\. Run the same command again to continue\. Until/)
-    expect((await answerOf(['audit', ...where])).out.at(-1)).toContain('“populate” has not finished')
+    expect((await answerOf(['audit', ...where])).out.at(-1)).toContain('“populate” command has not finished')
     expect((await answerOf(['populate', ...sizes, ...where])).status).toBe(0)
     expect(await connection.get('config:populate')).toBeUndefined()
   })
@@ -116,7 +116,9 @@ describe('populate', () => {
     const mixed = await answerOf(['populate', ...small, '--users', '21', ...where])
     expect(mixed.status).toBe(1)
     expect(mixed.err).toEqual([
-      expect.stringMatching(/already exists, from other settings: choose another --seed/),
+      expect.stringMatching(
+        /already exists and was generated with different settings\. Choose another --seed/,
+      ),
     ])
 
     const second = ['populate', ...small, '--seed', '2', '--types', 'Talk,Circus', ...where]
@@ -153,7 +155,7 @@ describe('populate', () => {
     const wrong = await answerOf(['populate', '--config', file, ...where])
     expect(wrong).toMatchObject({
       status: 2,
-      err: [expect.stringMatching(/^populate has no setting evnts\. It knows/)],
+      err: [expect.stringMatching(/^populate has no setting evnts\. The available settings are/)],
     })
     await rm(folder, { recursive: true })
   })

@@ -30,7 +30,7 @@ describe('settings', () => {
   })
 
   it.each([
-    [{ event: 3 }, /^populate has no setting event\. It knows events, users/],
+    [{ event: 3 }, /^populate has no setting event\. The available settings are events, users/],
     [{ events: 1.5 }, /^--events takes an? /],
     [{ events: Number.NaN }, /^--events takes an? /],
     [{ adminProbability: 1.1 }, /^--admin-probability takes an? /],

@@ -17,7 +17,11 @@ const names = z
   .min(1)
   .max(1_000)
   .describe('a list of names of up to 60 characters')
-const ids = z.array(id).min(1).max(20).describe('a list of up to 20 names of letters, digits and hyphens')
+const ids = z
+  .array(id)
+  .min(1)
+  .max(20)
+  .describe('a list of up to 20 names made of letters, digits and hyphens')
 
 const fields = {
   events: count.default(200),
@@ -93,14 +97,14 @@ export function completeSettings(said: Record<string, unknown>, today: string): 
     (rest.priceMin > rest.priceMax && '--price-min is above --price-max') ||
     (rest.ticketsMin > rest.ticketsMax && '--tickets-min is above --tickets-max') ||
     (rest.purchases > 0 && rest.events === 0 && 'purchases need events')
-  if (wrong) throw new CommandFailure(`These settings do not fit together: ${wrong}.`, 2)
+  if (wrong) throw new CommandFailure(`These settings conflict: ${wrong}.`, 2)
   return settings
 }
 
 function problemOf(error: z.ZodError, said: Record<string, unknown>): string {
   const [issue] = error.issues
   if (issue?.code === 'unrecognized_keys')
-    return `populate has no setting ${issue.keys.join(', ')}. It knows ${settingNames.join(', ')}.`
+    return `populate has no setting ${issue.keys.join(', ')}. The available settings are ${settingNames.join(', ')}.`
   const name = issue?.path[0] as SettingName
   const refused = name === 'password' ? '' : `, not "${said[name]}"`
   return `--${flagOf(name)} takes ${fields[name].unwrap().description}${refused}.`

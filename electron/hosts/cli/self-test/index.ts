@@ -32,7 +32,7 @@ fails. It does not touch your data or a running till, and listens only on 127.0.
 
 With --json the last line is {"ok","version","seconds","steps":[{"name","ok","seconds","detail"}]}.
 
-Exit status: 0 every step passed; 1 a step failed; 2 asked wrongly; ${interrupted} interrupted.`,
+Exit status: 0 every step passed; 1 a step failed; 2 usage error; ${interrupted} interrupted.`,
   options: { json: { type: 'boolean' } },
 
   async run({ values, positionals, io, signal: ctrlC }) {

@@ -28,7 +28,9 @@ export function stepsAt(till: Till, io: Io, signal: AbortSignal): Steps {
   async function sell(): Promise<string> {
     const { orderId, number, status, totalMinor } = await sellTicket(page)
     if (status !== 'sold' || totalMinor !== priceMinor || !number)
-      throw new Error(`The order should be sold for ${priceMinor} cents, but is ${status} for ${totalMinor}.`)
+      throw new Error(
+        `The order should have been sold for ${priceMinor} cents, but it is ${status} with a total of ${totalMinor}.`,
+      )
     sold.push({ orderId, number })
     return number
   }
@@ -62,7 +64,7 @@ export function stepsAt(till: Till, io: Io, signal: AbortSignal): Steps {
       const started = await till.start()
       page = started.page
       await setUpVenue(page)
-      return `${started.endpoints.length} nodes of etcd ${version} have stored a venue and an event`
+      return `${started.endpoints.length} nodes of etcd ${version} stored a venue and an event`
     },
 
     sale: async () => `order ${await sell()} was paid in cash`,
@@ -88,9 +90,9 @@ export function stepsAt(till: Till, io: Io, signal: AbortSignal): Steps {
         const { name, found } = backups[0] ?? {}
         if (!name || !found || found.at < askedAt) continue
         if (found.orders !== sold.length || found.violations > 0)
-          throw new Error(`The backup has ${found.orders} orders, and breaks ${found.violations} rules.`)
+          throw new Error(`The backup has ${found.orders} orders and ${found.violations} violations.`)
         backup = { folder, name }
-        return `the backup was verified, and contains the sale (${found.keys} keys)`
+        return `the backup was verified and contains the sale (${found.keys} keys)`
       }
       throw new Error('The till stopped during the backup.')
     },
@@ -104,8 +106,7 @@ export function stepsAt(till: Till, io: Io, signal: AbortSignal): Steps {
         const progress = await page.rescue.progress({ restoreId })
         if (progress.is === 'failed') throw new Error(englishOf(progress.detail))
         if (progress.is === 'done' && progress.cameBack > 0) break
-        if (progress.is === 'done')
-          throw new Error('The sale that was made after the backup did not come back.')
+        if (progress.is === 'done') throw new Error('The sale made after the backup was not recovered.')
         await delay(askAgainMs, undefined, { signal })
       }
       await page.session.signIn(admin)

@@ -33,10 +33,10 @@ const helpOf = (parts: readonly Pick<Command, 'help'>[]) =>
 
 export const importCommand: Command = {
   usage: `FILE [--as KIND] [--trial]`,
-  help: `Reads FILE, whose kind and form are recognised by its content.
+  help: `Imports FILE. Its kind and format are detected from its contents.
 
   --as KIND          ${names}
-  --trial            says what would happen, writes nothing, and needs no cluster
+  --trial            previews the import without writing anything; no cluster is needed
 
 ${helpOf(all.map(kind => kind.import))}`,
   options: Object.assign(
@@ -57,12 +57,12 @@ ${helpOf(all.map(kind => kind.import))}`,
     const isOfOther = (flag: string) =>
       all.some(one => flag in one.import.options) && !(flag in kind.import.options)
     const stray = Object.keys(invocation.values).find(isOfOther)
-    if (stray) throw new CommandFailure(`--as ${name} has no flag --${stray}.`, 2)
+    if (stray) throw new CommandFailure(`--${stray} cannot be used with --as ${name}.`, 2)
     const outcome = await kind.import
       .run(path, invocation)
       .catch(
         ifFull(
-          'A part of the file may be in already: once there is room, import it again, and the rest follows.',
+          'Part of the file may already have been imported. Once space has been reclaimed, import it again to add the rest.',
         ),
       )
     return told(name, outcome, invocation)
@@ -82,7 +82,7 @@ export const exportCommand: Command = {
     const outcome = await kind
       .run({ id, path: resolve(path) }, invocation)
       .catch(
-        ifFull('No file was written, because the audit trail has to record who exports customers’ data.'),
+        ifFull('No file was written, because exports of customer data must be recorded in the audit trail.'),
       )
     return told(name, outcome, invocation)
   },

@@ -128,7 +128,7 @@ it('does not replace a manager’s draft unless it is told to', async () => {
   const path = await saved('main.csv', rows)
   expect(await imported(path)).toMatchObject({
     status: 1,
-    said: expect.stringContaining('marta has left a draft'),
+    said: expect.stringContaining('marta has saved a draft'),
     last: { written: 0 },
   })
   expect((await imported(path, '--take-over')).last).toMatchObject({ version: 2, ok: true })
@@ -138,7 +138,7 @@ it('leaves a draft in a venue that is not set up, and says what is missing', asy
   const answer = await imported(await saved('a.csv', rows), '--namespace', venue.cluster.freshNamespace())
   expect(answer).toMatchObject({
     status: 1,
-    said: expect.stringContaining('not set up yet'),
+    said: expect.stringContaining('has not been set up yet'),
     last: { written: 14, state: 'draft' },
   })
 })
@@ -191,7 +191,7 @@ it('shows the seats as a trial understood them, and waits for the meaning of an 
   const { status, out } = await trial('--answers', 'kind:Sofa=house')
   expect(status).toBe(0)
   expect(out.join('\n')).toContain(
-    '  Hall, row AA: 1 (£25, Wheelchair place); 2 (£25, held: House)\n  Hall, rows A, B: 1–4 (£25)',
+    '  Hall, row AA: 1 (£25, Wheelchair space); 2 (£25, held: House)\n  Hall, rows A, B: 1–4 (£25)',
   )
 })
 

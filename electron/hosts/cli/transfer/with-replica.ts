@@ -12,7 +12,7 @@ import { commandAuditLog, trailId } from '../trail'
 
 type Parts = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
-export const notSetUp = 'The house is not set up yet. Start the application, and give the house its name.'
+export const notSetUp = 'The venue has not been set up yet. Start the application and enter the venue’s name.'
 
 /** Runs `work` with what a till's services start from. @throws CommandFailure in place of a refusal */
 export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T>): Promise<T> {

@@ -51,7 +51,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
   const skipped = (name: string) => (err: unknown) =>
     log.error(
       { 'event.action': 'changes-skipped', 'file.path': name, err },
-      'could not use a file of the journal of changes',
+      'could not use a change journal file',
     )
 
   async function* linesIn(name: string): AsyncGenerator<Line> {
@@ -88,7 +88,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
       isFailing = false
     } catch (err) {
       if (!isFailing)
-        log.error({ 'event.action': 'changes-unwritten', err }, 'could not write the journal of changes')
+        log.error({ 'event.action': 'changes-unwritten', err }, 'could not write the change journal')
       isFailing = true
     }
   }

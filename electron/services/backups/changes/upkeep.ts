@@ -29,7 +29,7 @@ export function journalUpkeep(options: UpkeepOptions): BackgroundJob[] {
     }),
     backgroundJob(options, {
       name: 'journal-age',
-      does: 'drop the old days of the journal of changes',
+      does: 'remove old days from the change journal',
       everyMs: 3_600_000,
       atOnce: true,
       async work() {

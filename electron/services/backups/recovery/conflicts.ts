@@ -48,7 +48,10 @@ export async function listing(
   const subject = subjectOf(change, state)
   if (!record && subject.topic === 'other') {
     const kinds = change.writes.map(({ key }) => kindOf(key)?.name)
-    parts.log.info({ 'event.action': 'change-outdated', kinds }, 'a till’s own upkeep was done again since')
+    parts.log.info(
+      { 'event.action': 'change-outdated', kinds },
+      'a till’s own housekeeping change has since been redone',
+    )
     return [dealtWith]
   }
   const { at = change.at, terminalId, actor, action } = record ?? {}

@@ -5,7 +5,7 @@ import type { Reading } from './restore-epoch'
 
 export class RestoreEpochChanged extends ClusterFailure {
   constructor() {
-    super('unavailable', 'The era has changed', 'recovering')
+    super('unavailable', 'The restore epoch has changed', 'recovering')
   }
 }
 

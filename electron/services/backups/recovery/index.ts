@@ -83,7 +83,7 @@ export async function openRecovery(
     { clock: systemClock, log },
     {
       name: 'recovery',
-      does: 'bring back what the cluster has forgotten',
+      does: 'recover changes missing from the cluster',
       everyMs: 60_000,
       againMs: 500,
       atOnce: true,

@@ -120,7 +120,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   function tryOrList(change: Change): Promise<boolean> {
     const listed = (writes: Write[]) => (err: unknown) => {
       if (err instanceof ClusterFailure && err.reason !== 'malformed') throw err
-      log.error({ 'event.action': 'change-unfit', err }, 'could not replay a change, and lists it instead')
+      log.error({ 'event.action': 'change-unfit', err }, 'could not replay a change; listing it instead')
       return tryOnce({ ...change, writes }, true)
     }
     // An order that cannot even be listed as a lost sale leaves a plain conflict.

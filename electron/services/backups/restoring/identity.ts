@@ -92,7 +92,7 @@ export async function chooseOwnDir(connection: Connection, folders: Folders): Pr
     await tillFolders.write({ ...(await tillFolders.read()), [folder]: chosen })
     log.warn(
       { 'event.action': 'till-folder-changed', 'file.path': join(dataDir, chosen) },
-      'the cluster has another house than at the last start; the till uses its files for that one',
+      'the cluster holds a different venue than at the last start; the till is switching to its files for that venue',
     )
   }
   return join(dataDir, chosen)

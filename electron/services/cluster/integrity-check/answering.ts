@@ -29,7 +29,7 @@ export function answerIntegrityChecks(options: {
       connection.txn({ compare: [], success }).catch((error: unknown) => {
         log.warn(
           { 'event.action': 'proof-not-answered', err: error },
-          'could not answer another till’s proof',
+          'could not respond to another till’s integrity check',
         )
       })
     }

@@ -27,7 +27,10 @@ export function createIntegrityCheck(options: {
   let prover: OwnProcess<IntegrityCheckPlan> | undefined
 
   const notKept = (error: unknown) => {
-    log.warn({ 'event.action': 'proof-not-kept', err: error }, 'could not save what the proof found')
+    log.warn(
+      { 'event.action': 'proof-not-kept', err: error },
+      'could not save the results of the integrity check',
+    )
   }
   kept.read().then(result => {
     if (result && !state().result) set({ ...state(), result })
@@ -65,7 +68,7 @@ export function createIntegrityCheck(options: {
         // Ignore messages from a cancelled prover.
         onMessage: message => void (begun === prover && take(message)),
         onEnd(how) {
-          log.warn({ 'event.action': 'proof-ended' }, `The process of the proof ${how}`)
+          log.warn({ 'event.action': 'proof-ended' }, `The integrity check process ${how}`)
           if (begun === prover) void end({ failed: 'ended' })
         },
       })

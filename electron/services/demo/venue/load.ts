@@ -83,7 +83,7 @@ export async function loadDemo(options: {
   const { succeeded } = await sendUntilAnswered(connection, last)
   // If the write failed, a copy of it was faster, or another terminal finished the load or set the cluster up.
   if (!succeeded && !(await isComplete(connection))) return { outcome: 'not-empty' }
-  log.info({ 'event.action': 'demo-loaded', 'demo.keys': entries.length }, 'Loaded the demonstration')
+  log.info({ 'event.action': 'demo-loaded', 'demo.keys': entries.length }, 'Loaded the demo')
   return { outcome: 'loaded', users: shown.length, keys: built.length + values.length + 1 }
 }
 

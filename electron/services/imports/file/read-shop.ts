@@ -107,7 +107,7 @@ function usersOf(read: readonly Read<'user'>[], ask: Ask): Map<string, ShopUser>
     const owner = owners.get(email.toLowerCase())
     if (owner) return ask(where, 'address', `${owner.key} has the same address. ${withoutAddress}`)
     if (!mailAddress.safeParse(email).success)
-      return ask(where, 'address', `"email" is not an e-mail address. ${withoutAddress}`)
+      return ask(where, 'address', `"email" is not an email address. ${withoutAddress}`)
     owners.set(email.toLowerCase(), where)
     return email
   }

@@ -24,7 +24,7 @@ export async function missingOf(shop: Shop, run: Run): Promise<Missing> {
   const users = shop.users.flatMap(user => {
     if (people.has(user.username)) return []
     if (!addresses.has(user.email?.toLowerCase() ?? '')) return [user]
-    ask(user.where, 'address', `Somebody in the house has this address. ${withoutAddress}`)
+    ask(user.where, 'address', `Somebody in the venue has this address. ${withoutAddress}`)
     return [{ ...user, email: undefined }]
   })
 
@@ -35,7 +35,7 @@ export async function missingOf(shop: Shop, run: Run): Promise<Missing> {
     const left = (bought.get(pair) ?? 0) - 1
     bought.set(pair, left)
     if (purchase && left === -1)
-      ask(purchase.where, 'known-event', 'The house has this event already. Its new purchases are left out.')
+      ask(purchase.where, 'known-event', 'The venue has this event already. Its new purchases are left out.')
     return false
   })
 

@@ -17,7 +17,10 @@ export function systemOutlet(
     return host
   }
   const warn = (err: unknown) =>
-    void log.warn({ 'event.action': 'system-print-failed', err }, 'the system’s printing failed')
+    void log.warn(
+      { 'event.action': 'system-print-failed', err },
+      'printing through the operating system failed',
+    )
   const find = async () => (await printers().list().catch(warn))?.find(one => one.name === name) ?? 'gone'
   const queue = followQueue({ find, log, onLabel })
 

@@ -83,7 +83,10 @@ export function followQueue(options: {
         // The cashier decides about this paper now, so the system must not print it later.
         await job?.cancel().catch(() => {})
         hooks.signal.throwIfAborted()
-        log.warn({ 'event.action': 'system-print-failed', err }, 'the system’s printing failed')
+        log.warn(
+          { 'event.action': 'system-print-failed', err },
+          'printing through the operating system failed',
+        )
         throw new PrinterFailure(job ? 'unconfirmed' : 'refused', err)
       }
     },

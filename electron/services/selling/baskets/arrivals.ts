@@ -27,7 +27,7 @@ export function watchArrivals(options: WatchArrivalsOptions): { close(): void } 
         .catch((error: unknown) => {
           log.warn(
             { 'event.action': 'basket-not-adopted', err: error },
-            'could not take over a basket that was moved here; its lease will end it',
+            'could not take over a basket that was moved here; it will expire with its lease',
           )
         })
         .finally(() => arriving.delete(basketId))

@@ -95,7 +95,7 @@ export function createHoldLeases(options: HoldLeasesOptions): HoldLeases {
       // The lease runs out by itself; until then its places stay on hold.
       log.warn(
         { 'event.action': 'lease-revoke-failed', err: error },
-        'could not end a lease; it will end by itself',
+        'could not revoke a lease; it will expire automatically',
       )
     })
     return revoked

@@ -180,7 +180,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
         if (!open.has(basketId)) return
         log.warn(
           { 'event.action': 'hold-expiry-failed', err: error },
-          'could not release an expired basket; its lease will end it',
+          'could not release an expired basket; it will end with its lease',
         )
         baskets.ended(basket, 'expired')
       })
@@ -214,7 +214,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       .catch((error: unknown) => {
         log.warn(
           { 'event.action': 'basket-refresh-failed', err: error },
-          'could not read a basket anew; showing it as it was',
+          'could not reload a basket; showing its previous state',
         )
       })
   }
@@ -239,7 +239,7 @@ function removeLate(
   connection.txn(txn).catch((error: unknown) => {
     log.warn(
       { 'event.action': 'late-basket', err: error, key },
-      'could not release a basket that came too late; its lease will end it',
+      'could not release a basket that arrived too late; it will expire with its lease',
     )
   })
 }

@@ -137,7 +137,7 @@ async function once(
         outcomeUnknown = true
         log.warn(
           { 'event.action': 'step-unanswered', 'order.id': orderId, err: failure },
-          'the answer to a change of an order was lost; asking what became of it',
+          'the response to an order change was lost; checking the outcome',
         )
       })
       const result = await unlessFull(sent, outcomeWasUnknown)
@@ -223,7 +223,7 @@ async function noteEnd(
   } catch (error) {
     log.error(
       { 'event.action': 'journal-failed', 'order.id': orderId, err: error },
-      'could not close a journal entry; the next start will',
+      'could not close a journal entry; it will be closed at the next start',
     )
   }
 }

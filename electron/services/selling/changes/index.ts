@@ -156,7 +156,7 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
           const order = await orders.settle({ operationId, orderId })
           log.info(
             { 'event.action': 'step-recovered', 'order.id': orderId, 'step.done': order !== undefined },
-            'found out what became of a change of an order',
+            'determined the outcome of an order change',
           )
         })
     },

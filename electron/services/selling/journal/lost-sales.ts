@@ -59,7 +59,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
     if (missing.length > 0)
       log.warn(
         { 'event.action': 'sales-lost', count: missing.length },
-        'the cluster lacks sales that this till has made',
+        'the cluster is missing sales made by this till',
       )
     signal.throwIfAborted()
     noted = seen.write(clusterId)

@@ -68,7 +68,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       outcomeUnknown.add(orderId)
       log.warn(
         { 'event.action': 'sale-unanswered', 'order.id': orderId, err: failure },
-        'the answer to a sale was lost; asking what became of it',
+        'the response to a sale was lost; checking the outcome',
       )
     })
 
@@ -215,7 +215,7 @@ async function noteEnd(options: OrderMakerOptions, orderId: string, how: Order |
   } catch (error) {
     log.error(
       { 'event.action': 'journal-failed', 'order.id': orderId, err: error },
-      'could not close a journal entry; the next start will',
+      'could not close a journal entry; it will be closed at the next start',
     )
   }
 }

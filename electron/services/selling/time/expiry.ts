@@ -42,7 +42,7 @@ export function keepTime(options: KeepTimeOptions): BackgroundJob {
         await selling.overdue.release({ username: terminalId, name: terminalId }, order)
   }
   const everyMs = { least: 1_000, most: 3_000 }
-  return backgroundJob(options, { name: 'expiry', does: 'release what has expired', everyMs, work })
+  return backgroundJob(options, { name: 'expiry', does: 'release expired items', everyMs, work })
 }
 
 /** Another till was faster, or the block has changed. The next look sees its current state. */

@@ -115,7 +115,7 @@ export function createAccess(options: {
     await queue.execute(() => store.write(given, below))
     log.info(
       { 'event.action': 'access-saved', 'server.address': given.endpoints },
-      'saved another cluster for the next start',
+      'saved a different cluster connection for the next start',
     )
     return { saved: true, nodes }
   }
@@ -129,7 +129,7 @@ export function createAccess(options: {
     inUse = next
     log.info(
       { 'event.action': 'access-renewed', 'server.address': next.endpoints },
-      'the cluster is reached at new addresses',
+      'the cluster has new addresses',
     )
     for (const listener of listeners) listener(next)
   }
@@ -154,7 +154,7 @@ export function createAccess(options: {
       const result = await save(granted)
       if (result.saved || tries === afterCode.tries) return result
       const problems = result.nodes.map(({ problem }) => problem?.code)
-      log.warn({ 'event.action': 'join-unanswered', problems }, 'the inviting house does not answer yet')
+      log.warn({ 'event.action': 'join-unanswered', problems }, 'the inviting venue is not reachable yet')
       await pause(afterCode.apartMs)
     }
   }
@@ -240,7 +240,7 @@ export function createAccess(options: {
       const { signal } = closing
       const moveOver = async (code: string) => {
         const joined = await joinComputers(code)
-        if (!joined) throw new Error('No keeper answers at the address in the code.')
+        if (!joined) throw new Error('No node agent is reachable at the address in the code.')
         await moveIn(joined)
       }
       if (inUse.hosts) void stayLetIn({ access: () => inUse, use, onShutOut, moveOver, signal, log })

@@ -68,7 +68,7 @@ export async function stayLetIn(options: {
       if (wait)
         log.warn(
           { 'event.action': 'inviter-not-asked', err: error },
-          'could not ask the inviting till; will try again',
+          'could not contact the inviting till; will try again',
         )
       wait = false
     }

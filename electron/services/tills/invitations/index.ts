@@ -150,7 +150,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
   started.catch((error: unknown) => {
     log.error(
       { 'event.action': 'invited-unreadable', err: error },
-      'could not read the list of invited tills; none is let in',
+      'could not read the list of invited tills; none will be admitted',
     )
   })
   const stopListening = replica.onChange(({ presences, welcome, anew }) => {
@@ -188,7 +188,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
     ...told,
     following: backgroundJob(options, {
       name: 'invitations',
-      does: 'follow the invitations of the keeper',
+      does: 'follow the node agent’s invitations',
       everyMs: 1_000,
       async work() {
         if (!home.nodeAgent) return

@@ -52,7 +52,7 @@ export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
   }
   const looking = backgroundJob(options, {
     name: 'updates',
-    does: 'look for updates',
+    does: 'check for updates',
     everyMs: 3_600_000,
     atOnce: true,
     work,

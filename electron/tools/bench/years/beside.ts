@@ -42,7 +42,7 @@ const works: Record<string, Work> = {
   async integrityCheck({ integrityCheck }) {
     await integrityCheck.begin({})
     const { failed } = await told(integrityCheck.state({}), ({ running }) => !running)
-    if (failed) throw new Error(`The proof failed: ${failed}`)
+    if (failed) throw new Error(`The integrity check failed: ${failed}`)
   },
   audit: (_, { dataDir }) =>
     promisify(execFile)(process.execPath, [inBuild('main', 'command.js'), 'audit', '--data-dir', dataDir]),
@@ -129,7 +129,7 @@ export async function benchBeside({ flags, values, io }: Invocation): Promise<nu
   const folder = await mkdtemp(join(tmpdir(), 'box-office-beside-'))
   try {
     await ensureBuilt()
-    io.err(`Filling a house with ${orders} orders`)
+    io.err(`Filling a venue with ${orders} orders`)
     const venue = await fillVenue(join(folder, 'house'), orders)
     const works = besideResult(await measureBeside(venue, countOf(values, 'pairs', 3), io.err))
     const load = Number(loadavg()[0]?.toFixed(1))

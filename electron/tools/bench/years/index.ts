@@ -19,7 +19,7 @@ export async function benchYears({ flags, values, io }: Invocation): Promise<num
     await ensureBuilt()
     const all: (Measured & { venue: AgedVenue })[] = []
     for (const orders of [0, ...sizes.filter(size => size < most), most]) {
-      io.err(`Filling a house with ${orders} orders`)
+      io.err(`Filling a venue with ${orders} orders`)
       const venue = await fillVenue(join(folder, `${orders}-orders`), orders)
       await startAndSell(venue, true)
       all.push({ venue, orders, starts: [] })

@@ -56,7 +56,7 @@ export async function obtainEtcd(options: ObtainOptions): Promise<EtcdBinary> {
       { 'event.action': action, 'service.version': found.version },
       [sentence, ...search.tried.map(englishOf)].join(' '),
     )
-  if (!fit) warn('etcd-below-floor', `etcd ${found.version} serves for a demonstration, not for real sales.`)
+  if (!fit) warn('etcd-below-floor', `etcd ${found.version} is suitable for a demo, but not for real sales.`)
   else if (environment.ETCD_BIN && fit.path !== environment.ETCD_BIN)
     warn('etcd-passed-over', `etcd ${fit.version} of ${fit.path} runs in place of the one in ETCD_BIN.`)
   return found

@@ -176,7 +176,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
       version: '3.4.23',
       belowFloor: true,
     })
-    expect(warn.mock.lastCall?.[1]).toContain('etcd 3.4.23 serves for a demonstration')
+    expect(warn.mock.lastCall?.[1]).toContain('etcd 3.4.23 is suitable for a demo')
     expect(warn.mock.lastCall?.[1]).toContain('the server answers 404')
 
     expect(await obtain(environment, { release, log })).toMatchObject({ belowFloor: true })

@@ -146,7 +146,7 @@ async function bring(
   const isWritten = !isTrial && writesAny(fates)
   const isStopped = !isSellerOpen && fates.length < found.entries.length
   const notes = [
-    !imports && 'There is no house in this data folder, so the trial saw only the file.',
+    !imports && 'There is no venue in this data folder, so the trial saw only the file.',
     !(ok && isWhole) && !isOpen && 'Mend these rows, or add --allow-rejected to bring the rest in.',
     isStopped ? text.stopped : isWritten ? `Done, as import ${importId}.` : 'Nothing was written.',
   ].filter(note => note !== false)
@@ -173,7 +173,7 @@ async function takeBack(
     own =>
       own.importId === name || (own.kind === kind && isOfFile(own.fileName) && own.state !== 'taken-back'),
   )
-  if (!isIt) throw new CommandFailure(`The house has no import of ${name}, or it was taken back.`)
+  if (!isIt) throw new CommandFailure(`The venue has no import of ${name}, or it was taken back.`)
   const { stay, ...undone } = await imports.takeBack(commandActor(), {
     importId: isIt.importId,
     isTrial,

@@ -158,7 +158,7 @@ it('says that a seat is only in a basket', async () => {
 it('says that a new customer does not get the address that another has', async () => {
   await venue.imported('a.csv', ['Name,Email', 'Ken Lowe,ken@example.org'])
   const { said } = await venue.imported('b.csv', ['Name,Email', 'Pippa Stone,ken@example.org'], '--trial')
-  expect(said).toMatch(/somebody else has the e-mail address.*Ken Lowe/s)
+  expect(said).toMatch(/somebody else has the email address.*Ken Lowe/s)
 })
 
 it('takes a corrected name on the same seats for the same booking, and another name for a clash', async () => {

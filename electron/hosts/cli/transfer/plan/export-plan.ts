@@ -16,9 +16,9 @@ const writers: Record<string, (plan: HallPlan, name: string, venue: PlanTarget) 
 
 export const exportPlan: Kind['export'] = {
   takesId: true,
-  help: `export plan ID FILE writes a hall's plan: as our own CSV if FILE ends in .csv, for pretix if it ends in .json.
-ID is HALL, HALL/LAYOUT or HALL/LAYOUT/VERSION, with names or ids. Without a version it is the published one, or else
-the newest.
+  help: `export plan ID FILE exports a seating plan, in this application's CSV format if FILE ends in .csv, or for pretix if it
+ends in .json. ID is HALL, HALL/LAYOUT or HALL/LAYOUT/VERSION, using names or ids. The default version is the published
+one, or the latest if none is published.
 
 With --json the last line is {"kind":"plan","hallId","layoutId","version","seats","sections","ok"}.`,
 
@@ -51,17 +51,19 @@ function versionNamed(halls: readonly HallRow[], id: string) {
   const { hall, rest: [layoutName, number] = [] } = tries.findLast(one => one.hall) ?? {}
   if (!hall)
     throw new CommandFailure(
-      `There is no hall "${id}". ${halls[0] ? `The halls are ${namesOf(halls)}.` : 'The house has none yet.'}`,
+      `There is no hall "${id}". ${halls[0] ? `The halls are ${namesOf(halls)}.` : 'The venue has no halls yet.'}`,
     )
   if (layoutName === undefined && hall.layouts.length > 1)
     throw new CommandFailure(
-      `${hall.name} has the layouts ${namesOf(hall.layouts)}. Name one as HALL/LAYOUT.`,
+      `${hall.name} has the layouts ${namesOf(hall.layouts)}. Specify one as HALL/LAYOUT.`,
       2,
     )
   const layout =
     layoutName === undefined ? hall.layouts[0] : named(hall.layouts, one => one.layoutId, layoutName)
   if (!layout)
-    throw new CommandFailure(`${hall.name} has no layout "${layoutName}", but ${namesOf(hall.layouts)}.`)
+    throw new CommandFailure(
+      `${hall.name} has no layout "${layoutName}". Its layouts are ${namesOf(hall.layouts)}.`,
+    )
   const { versions } = layout
   const usual = versions.find(({ state }) => state === 'published') ?? versions[0]
   const chosen = number === undefined ? usual : versions.find(({ version }) => String(version) === number)

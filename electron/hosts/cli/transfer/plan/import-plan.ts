@@ -17,17 +17,17 @@ import { store, targetOf } from './store'
 import { type PlanTarget, withVenue } from './venue'
 
 export const importPlan: Kind['import'] = {
-  help: `--as plan reads a hall's plan from pretix's JSON, a list or a drawing in CSV, .xlsx or .ods, an SVG, or our own CSV.
-It becomes a new hall, or the next version of a layout, and is published if nothing is wrong with it. Otherwise it
-stays a draft, and the exit status is 1. No performance changes.
+  help: `--as plan imports a seating plan from pretix JSON, from a list or drawing in CSV, .xlsx or .ods, from SVG, or from this
+application's CSV format. The plan becomes a new hall or the next version of a layout, and is published if it has no
+problems. Otherwise it is saved as a draft and the exit status is 1. Existing performances are not affected.
 
   --hall NAME        the hall, by name or id (default: the name in the file, or the file's name)
-  --layout NAME      its layout, which is added if it is new (default: the hall's only one)
+  --layout NAME      its layout, which is added if it is new (default: the hall's only layout)
   --capacity N       how many people the hall is licensed for
-  --answers Q=A,Q=A  answers the questions that a trial lists; the others get the answer marked with *
-  --draft            does not publish
-  --allow-rejected   publishes although some lines could not be read
-  --take-over        goes on although somebody edits the hall, or has left a draft, which is then lost
+  --answers Q=A,Q=A  answers the questions listed by --trial; any others get the answer marked with *
+  --draft            saves the plan without publishing it
+  --allow-rejected   publishes even if some lines could not be read
+  --take-over        continues even if someone is editing the hall or has saved a draft; the draft is lost
 
 With --json the last line is {"kind":"plan","read","written","rejected","seats","sections","questions":[…],"ok"}.`,
   options: planOptions,
@@ -85,7 +85,7 @@ async function importInto(
   })
   if (needsNewerFormat)
     obstacles.push(
-      'Older tills would sell this plan wrongly. Update all tills, and raise the house’s level under Cluster → Tills.',
+      'Older tills would sell this plan incorrectly. Update all tills, then enable new features under Cluster → Tills and updates.',
     )
   const state = publishes && !needsNewerFormat ? 'published' : 'draft'
   const { hallId, layoutId, name, layoutName } = target

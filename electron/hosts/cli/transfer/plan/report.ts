@@ -21,7 +21,7 @@ export function obstaclesOf(trial: Trial, capacity: number | undefined, allowsRe
     ...problems,
     ...openQuestionsOf(trial).map(question => `Answer ${keyOf(question)} with --answers.`),
     ...(faultsOf(trial).length > 0
-      ? ['Parts of the file were rejected. Mend them, or add --allow-rejected.']
+      ? ['Parts of the file were rejected. Correct them, or add --allow-rejected.']
       : []),
   ]
 }

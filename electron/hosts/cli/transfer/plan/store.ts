@@ -21,7 +21,10 @@ export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: str
   const hall = named(venue.halls.list.state().halls, one => one.hallId, flags.hall)
   const layouts = hall?.layouts ?? []
   if (!flags.layout && layouts.length > 1)
-    throw new CommandFailure(`${hall?.name} has the layouts ${namesOf(layouts)}. Name one with --layout.`, 2)
+    throw new CommandFailure(
+      `${hall?.name} has the layouts ${namesOf(layouts)}. Specify one with --layout.`,
+      2,
+    )
   const layout = flags.layout ? named(layouts, one => one.layoutId, flags.layout) : layouts[0]
   if (hall && !flags.takeOver) checkUndisturbed(hall, layout)
   const layoutName = layout?.name ?? flags.layout ?? venue.words.hallsText.firstLayout
@@ -42,11 +45,11 @@ export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: str
 
 function checkUndisturbed({ name, editor }: HallRow, layout: Layout | undefined): void {
   const draft = layout?.versions.find(({ state }) => state === 'draft')
-  const unless = 'Nothing was written. Add --take-over to go on.'
+  const unless = 'Nothing was written. Add --take-over to continue anyway.'
   if (editor) throw new CommandFailure(`${editor.name} is editing ${name}. ${unless}`)
   if (draft && draft.savedBy !== commandActor().username)
     throw new CommandFailure(
-      `${draft.savedBy} has left a draft of ${name}, which the file would replace. ${unless}`,
+      `${draft.savedBy} has saved a draft of ${name}, which the file would replace. ${unless}`,
     )
 }
 

@@ -49,7 +49,7 @@ export function named<T extends { name: string }>(
   )
   if (!byId && byName.length > 1)
     throw new CommandFailure(
-      `Several are called "${asked}". Use one of these ids: ${byName.map(idOf).join(', ')}.`,
+      `There is more than one match for "${asked}". Use one of these ids: ${byName.map(idOf).join(', ')}.`,
       2,
     )
   return byId ?? byName[0]

@@ -12,8 +12,8 @@ import type { Kind } from '../kind'
 
 export const exportShop: Kind['export'] = {
   takesId: false,
-  help: `export ticketcd FILE writes the house's customers, events and sales as one JSON object in TickETCD's shape. It has
-names and addresses, but no passwords.
+  help: `export ticketcd FILE exports the venue's customers, events and sales as one JSON object in TickETCD's format. It
+includes names and addresses, but no passwords.
 
 With --json the last line is {"kind":"ticketcd","written","users","events","ticketTypes","purchases","ok"}.`,
 

@@ -24,7 +24,8 @@ export function shopFlags({ values }: Invocation) {
     throw new CommandFailure('--time-zone takes a name such as Europe/Lisbon.', 2)
   if (values.dates === 'day-first' || values.dates === 'month-first') locale.dates = values.dates
   else if ('dates' in values) throw new CommandFailure('--dates takes day-first or month-first.', 2)
-  if (values.trial && values['take-back']) throw new CommandFailure('--take-back has no --trial.', 2)
+  if (values.trial && values['take-back'])
+    throw new CommandFailure('--take-back cannot be used with --trial.', 2)
   return {
     locale,
     isTrial: values.trial === true,

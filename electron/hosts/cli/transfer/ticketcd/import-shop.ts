@@ -33,16 +33,16 @@ const bytesAtMost = 200_000_000
 const builtOnShown = 10
 
 export const importShop: Kind['import'] = {
-  help: `--as ticketcd reads TickETCD's users, events, tickets, purchases, favourites and notifications, from its generated
-JSON or from what etcdctl prints. If a line does not add up, it is named, nothing is written, and the exit status is 1.
-If the command is stopped, run it again to continue. What the house has already is not written twice.
+  help: `--as ticketcd imports TickETCD's users, events, tickets, purchases, favourites and notifications, from its generated
+JSON or from etcdctl output. If any line is invalid, it is listed, nothing is written, and the exit status is 1.
+If the command is interrupted, run it again to continue. Records that already exist are not written twice.
 
-  --allow-rejected   brings the rest in although some lines do not add up
-  --currency CODE    of the prices (default: the house's)
-  --time-zone ZONE   of the dates (default: the house's)
+  --allow-rejected   imports the remaining lines even if some are invalid
+  --currency CODE    the currency of the prices (default: the venue's)
+  --time-zone ZONE   the time zone of the dates (default: the venue's)
   --dates ORDER      day-first or month-first, for dates such as 7/4/2024
-  --full-hashes      gives more than ${fullHashesAtMost} passwords their full hash now, instead of at each first sign-in
-  --take-back        removes the import of FILE, unless something was built on it. FILE may be its id, such as TCD1
+  --full-hashes      fully hashes passwords now, not at first sign-in, even if there are more than ${fullHashesAtMost}
+  --take-back        undoes the import of FILE, unless other data depends on it. FILE can also be an import id, such as TCD1
 
 With --json the last line is {"kind":"ticketcd","read","written","rejected","users","events","ticketTypes","purchases","questions":[…],"ok"}.`,
   options: shopOptions,
@@ -69,7 +69,7 @@ async function linesIn(path: string): Promise<Line[]> {
     throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
   }
   if ((await stat(path).catch(unreadable)).size > bytesAtMost)
-    throw new CommandFailure(`${path} is larger than ${bytesAtMost / 1e6} MB. Leave its "search:" keys out.`)
+    throw new CommandFailure(`${path} is larger than ${bytesAtMost / 1e6} MB. Remove its "search:" keys.`)
   const lines = linesOf(await readFile(path).catch(unreadable))
   if (!lines.some(({ key }) => kindOfKey(key))) throw noAggregates()
   return lines
@@ -86,7 +86,7 @@ function unwritten(checked: Checked, flags: ShopFlags, asRead: string[] = []): I
   const advice =
     ok || checked.questions.every(({ id }) => id === 'date-order')
       ? []
-      : ['Mend these lines, or add --allow-rejected to bring the rest in.']
+      : ['Correct these lines, or add --allow-rejected to import the rest.']
   return reportOf(checked, {
     sentences: [...asRead, ...advice, 'Nothing was written.'],
     isWritten: false,
@@ -112,7 +112,9 @@ async function imported(
   const into = { ...importerAt(connection), venue: await readVenueState(connection, log), signal }
   const { checked, isWritten, hashesFully, record } = await importInto(into, lines, flags)
   if (mustAsk(checked, flags)) return unwritten(checked, flags)
-  const sentences = isWritten ? notesOn(checked, record, hashesFully) : ['The house has all of it already.']
+  const sentences = isWritten
+    ? notesOn(checked, record, hashesFully)
+    : ['Everything in this file has already been imported.']
   return reportOf(checked, { sentences, isWritten, ok: true })
 }
 
@@ -120,9 +122,9 @@ function notesOn({ shop }: Checked, { importId, terms }: StoredImport, hashesFul
   const admins = shop.users.filter(({ role }) => /^\s*admin/i.test(role)).map(({ oldName }) => oldName)
   return [
     admins.length > 0 &&
-      `${counted(admins.length, 'admin')} came in without power: ${admins.join(', ')}. Give those who need one an account under Admin → Users.`,
-    !hashesFully && 'The passwords have a quick hash until each first sign-in.',
-    `Done, as import ${importId}, in ${terms.currency} and ${terms.timeZone}. Delete the file if it holds passwords.`,
+      `${counted(admins.length, 'admin')} imported without admin rights: ${admins.join(', ')}. Create accounts for those who need them under Admin → Users.`,
+    !hashesFully && 'Each password is stored with a fast hash until its user first signs in.',
+    `Import ${importId} is complete, using ${terms.currency} and ${terms.timeZone}. Delete the file if it contains passwords.`,
   ].filter(note => note !== false)
 }
 
@@ -131,14 +133,13 @@ async function takeBackFile(path: string, invocation: Invocation): Promise<Impor
   const fingerprint = id ? undefined : fingerprintOf(await linesIn(path))
   return withCluster(invocation, async connection => {
     const { kv } = await findImport(connection, one => one.importId === id || one.fingerprint === fingerprint)
-    if (!kv)
-      throw new CommandFailure(`The house has no import ${id ?? 'of this file'}, or it was taken back.`)
+    if (!kv) throw new CommandFailure(`There is no import ${id ?? 'of this file'}, or it has been undone.`)
     const run = openRun(importerAt(connection), { kv }, invocation.signal)
     const { importId } = run.record
     const builtOn = await takeBack(run)
-    if (builtOn.length === 0) return plainReport([`Import ${importId} is taken back.`], true)
+    if (builtOn.length === 0) return plainReport([`Import ${importId} has been undone.`], true)
     const more = builtOn.length > builtOnShown ? [`And ${builtOn.length - builtOnShown} more.`] : []
-    const refusal = `Import ${importId} cannot be taken back, because something was built on it:`
+    const refusal = `Import ${importId} cannot be undone, because other data depends on it:`
     return plainReport([refusal, ...builtOn.slice(0, builtOnShown), ...more], false)
   })
 }

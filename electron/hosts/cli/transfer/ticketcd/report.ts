@@ -27,7 +27,9 @@ export function reportOf(
       `Read ${counted(read, 'aggregate')}: ${found.join(', ')}.`,
       ...questions.map(({ line, key, text }) => `Line ${line}, ${key}: ${text}`),
       ...(shop.unreadFields.length > 0
-        ? [`TickETCD has no such fields, so they are not read: ${shop.unreadFields.join(', ')}.`]
+        ? [
+            `These fields are not part of TickETCD’s format and were ignored: ${shop.unreadFields.join(', ')}.`,
+          ]
         : []),
       ...end.sentences,
     ].map(harmless),

@@ -280,7 +280,7 @@ it('an import and its taking back can stop anywhere, and the same command goes o
   })
   expect(await inPieces(['--take-back'], 3)).toBeGreaterThan(1)
   expect(await leftOver()).toEqual([])
-  expect((await imported(small)).said).toContain('as import TCD2')
+  expect((await imported(small)).said).toContain('Import TCD2 is complete')
 })
 
 /** Kills the import's process while it sends the transaction with its 190th order of 202. */
@@ -303,7 +303,7 @@ it('an import that is killed in a transaction has nothing on sale, and the same 
   await killedImport()
   const events = (await allUnder(keys, 'event:')).map(keyspace.event.read)
   expect(new Set(events.map(({ status }) => status))).toEqual(new Set(['draft']))
-  expect((await imported(large)).said).toContain('Done, as import TCD1')
+  expect((await imported(large)).said).toContain('Import TCD1 is complete')
   expect(await exported()).toEqual(withoutPasswords(large))
 })
 
@@ -319,6 +319,6 @@ it('an import stays once a ticket of it was sold, and the sentence names the ord
   const { number } = await sellTwo(own)
   const { status, said } = await run(['import', 'TCD1', '--as', 'ticketcd', '--take-back'])
   expect(status).toBe(1)
-  expect(said).toContain(`built on it:\nOrder ${number} is for one of its events`)
+  expect(said).toContain(`depends on it:\nOrder ${number} is for one of its events`)
   expect(await allUnder(keys, 'order:')).toHaveLength(13)
 })

@@ -66,7 +66,7 @@ export class Office {
   }
 
   /** Stores an order after its sale or a step. If a tray is in the till, the money goes into its shift. */
-  auditLog(occasion: Occasion, change: OrderChange, action: Action): void {
+  recordOrder(occasion: Occasion, change: OrderChange, action: Action): void {
     const { terminalId, by: actor } = occasion
     const { state: sequences } = this.booksOf(terminalId)
     const { orderId, number: orderNumber, status } = change.after

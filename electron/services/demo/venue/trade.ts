@@ -53,7 +53,7 @@ export function sale(visit: Visit): Happening {
       )
       Object.assign(state, sequences)
       const after = { ...order, ...(state.shift && { shift: state.shift }) }
-      office.auditLog(occasion, { after }, { action: actionOf(making), detail: saleDetail(order) })
+      office.recordOrder(occasion, { after }, { action: actionOf(making), detail: saleDetail(order) })
     },
   }
 }
@@ -140,7 +140,7 @@ function stepOn({ orderId, till, atMs, random }: Step, plan: Plan): Happening {
       const { lastAudit, shift } = office.booksOf(till.terminalId).state
       const steps = [{ operationId, action: action.action, ...occasion, record: lastAudit + 1, shift }]
       const after = { ...order, operations: [operationId], steps }
-      office.auditLog(occasion, { before, after, operationId }, action)
+      office.recordOrder(occasion, { before, after, operationId }, action)
     },
   }
 }

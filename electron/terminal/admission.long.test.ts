@@ -46,7 +46,8 @@ it('says at its start what stands in the way, and comes up when that is mended',
   await using users = await demandSignIn(node, { till: 'secret' })
   await using till = await startTill(node.endpoint, { username: 'till', password: 'secret' })
   await till.told(
-    ({ phase, nodes }) => phase === 'kept-out' && /^This till may not read/.test(nodes[0]?.problem ?? ''),
+    ({ phase, nodes }) =>
+      phase === 'kept-out' && /^This till does not have read access/.test(nodes[0]?.problem ?? ''),
   )
   await users.permit('till', namespace)
   await till.ready

@@ -196,7 +196,7 @@ it('does not come up from a copy of its folder beside the original, also where n
   const original = await keepPresence({ ...own, lastLife: keptInMemory(), onBeat() {} })
   await fill()
   await expect(keepPresence({ ...own, lastLife: keptInMemory(), onBeat() {} })).rejects.toThrow(
-    'must not be copied',
+    'cannot use copies of the same data folder',
   )
   await original.close()
 })

@@ -65,7 +65,7 @@ it('refuses to run a copy of a data folder beside the original', async () => {
   const filter = (path: string) => !/\.json\../.test(path)
   await cp(original.dataDir, copied.dataDir, { recursive: true, filter })
   const second = createApp({ ...options, dataDir: copied.dataDir })
-  await expect(second.ready).rejects.toThrow(/A data folder must not be copied/)
+  await expect(second.ready).rejects.toThrow(/Two tills cannot use copies of the same data folder/)
   await second.close()
   await first.close()
 }, 60_000)

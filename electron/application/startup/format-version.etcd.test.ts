@@ -108,7 +108,7 @@ it('neither starts nor holds a seat in a venue that a later release has raised',
     if (state.level.house > releaseFormatVersion) break
 
   await expect(sellSeats(page, 0)).rejects.toMatchObject({ code: 'UPDATE_NEEDED' })
-  await expect(startTill()).rejects.toThrow(/needs a newer version.*Keep the data folder/)
+  await expect(startTill()).rejects.toThrow(/needs a newer version.*do not change the data folder/)
   expect(await valuesOf('claim:')).toEqual([])
   expect(await valuesOf('terminal:')).toHaveLength(1)
 })

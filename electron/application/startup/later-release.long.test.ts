@@ -48,7 +48,7 @@ it.each([1, 9])(
     ])
     expect(await auditKeyspace(keys)).toMatchObject({
       kept: { EUR: 2 * seatMinor },
-      violations: [{ keys: [key], detail: expect.stringContaining('this release does not know') }],
+      violations: [{ keys: [key], detail: expect.stringContaining('this release does not recognise') }],
     })
     expect((await keys.get(key))?.value).toBe(text)
   },

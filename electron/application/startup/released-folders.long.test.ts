@@ -65,7 +65,7 @@ it.each(['terminal.json', 'cluster.json', 'ticket-key.json', 'journal.ndjson'])(
     const dataDir = await unpacked('0.1.0.tgz')
     await writeFile(join(dataDir, file), '{"v":2}\n')
     await expect(launchApp(dataDir)).rejects.toThrow(
-      /newer version.*Install that version.*Do not delete or move/,
+      /newer version.*Install that version.*do not delete or move/,
     )
     expect(await readFile(join(dataDir, file), 'utf8')).toBe('{"v":2}\n')
   },

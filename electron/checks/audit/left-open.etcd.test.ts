@@ -44,7 +44,7 @@ it('names what is undecided, a skipped Z number, and cash whose shift does not e
 
   await using till = await start()
   await listLost(till, lostOrder(sold))
-  expect(await report()).toContain('Order T01-000001 waits for a decision')
+  expect(await report()).toContain('Order T01-000001 is waiting for a decision')
   await createLostSales({ ...till, terminalId: till.id, clock: systemClock }).bringBack(
     { username: 'chief' },
     { operationId: newId(), terminalId: till.id, lostId: orderId },
@@ -58,5 +58,5 @@ it('names what is undecided, a skipped Z number, and cash whose shift does not e
     compare: [],
     success: [put(keyspace.conflict.key(conflict.changeId), keyspace.conflict.encode(conflict))],
   })
-  expect(await report()).toContain('1 lost change waits for a decision')
+  expect(await report()).toContain('1 lost change is waiting for a decision')
 })

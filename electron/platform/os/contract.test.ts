@@ -8,9 +8,9 @@ import { contract } from './contract'
 
 it('is where the application asks which system it runs on', () => {
   const asking = sourcesIn('electron')
-    .filter(({ file, text }) => text.includes('process.platform') && !/^(desktop|packaging)\b/.test(file))
+    .filter(({ file, text }) => text.includes('process.platform') && !/^hosts[\\/]desktop\b/.test(file))
     .map(({ file }) => file)
-  expect(asking).toEqual([join('platform', 'index.ts')])
+  expect(asking).toEqual([join('platform', 'os', 'index.ts')])
 })
 
 describe(`the platform layer on ${platform.name}`, () => {

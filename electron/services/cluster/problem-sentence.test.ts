@@ -4,10 +4,13 @@ import { ClusterFailure } from '../../cluster/etcd/model'
 import { problemSentence } from './problem-sentence'
 
 it.each([
-  [new ClusterFailure('unavailable', 'etcdserver: unhealthy cluster'), /^Too few nodes answered/],
-  [new ClusterFailure('outcome-unknown', 'context deadline exceeded'), /^Too few nodes answered/],
-  [new ClusterFailure('refused', 'etcdserver: permission denied', 'permission-denied'), /this till’s user/],
-  [new Error('The task was cancelled.'), /^It was called off\.$/],
+  [new ClusterFailure('unavailable', 'etcdserver: unhealthy cluster'), /^Not enough nodes responded/],
+  [new ClusterFailure('outcome-unknown', 'context deadline exceeded'), /^Not enough nodes responded/],
+  [
+    new ClusterFailure('refused', 'etcdserver: permission denied', 'permission-denied'),
+    /This till’s etcd user/,
+  ],
+  [new Error('The task was cancelled.'), /^The task was cancelled\.$/],
 ])('tells an admin of %s what to do', (error, sentence) => {
   expect(englishOf(problemSentence(error))).toMatch(sentence)
   expect(englishOf(problemSentence(error))).not.toContain('etcdserver')

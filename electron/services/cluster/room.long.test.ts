@@ -100,7 +100,7 @@ describe('making room', () => {
     }
     expect(open.panel.state().task).toMatchObject({
       phase: 'failed',
-      problem: { english: expect.stringContaining('Ask whoever runs your etcd for a larger quota') },
+      problem: { english: expect.stringContaining('Ask your etcd administrator to raise the quota') },
     })
     await eventually(() => {
       for (const { findings } of open.panel.state().nodes) expect(findings).toContainEqual({ is: 'full' })
@@ -132,7 +132,7 @@ describe('making room', () => {
     await fill(n => `kept:${n}`)
     expect(await open.run({ task: 'make-room' })).toMatchObject({
       phase: 'failed',
-      problem: { english: expect.stringContaining('its limit has not risen') },
+      problem: { english: expect.stringContaining('its quota has not increased') },
     })
   })
 

@@ -49,9 +49,9 @@ it('mails reprinted tickets to their buyer, only a warning to a typed address, a
     .poll(letters, { timeout: 60_000 })
     .toEqual(
       expect.arrayContaining([
-        letter(mira.email, 'Your new tickets', 'Please use the attached ones', ['application/pdf']),
-        letter('slip@example.org', 'Your new tickets', 'please ask the box office', []),
-        letter(mira.email, 'Your reservation is cancelled', 'seat 2', []),
+        letter(mira.email, 'Your new tickets', 'Please use the attached tickets', ['application/pdf']),
+        letter('slip@example.org', 'Your new tickets', 'please contact the box office', []),
+        letter(mira.email, 'Your reservation has been cancelled', 'seat 2', []),
       ]),
     )
 })

@@ -113,7 +113,7 @@ describe('a provider', () => {
     const inVenue = await next()
     expect(provider.taken[0]?.to).toBe('ute@xn--bhne-0ra.test')
     expect(inVenue.list).toEqual([`<${mailto}>`])
-    expect(inVenue.text).toContain(`You follow Hamlet.\n\nUnsubscribe by e-mail:\n${mailto}`)
+    expect(inVenue.text).toContain(`You follow Hamlet.\n\nUnsubscribe by email:\n${mailto}`)
     expect(inVenue.html).not.toContain('http')
 
     for (const wrong of [

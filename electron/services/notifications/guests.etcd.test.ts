@@ -90,13 +90,13 @@ it('tells each address once of a cancellation, with the sum of each order and wh
   const [ada, walk, ...more] = await mailed()
   expect([ada?.to, walk?.to, ...more]).toEqual(['ada@example.org', 'walk@example.org'])
   for (const { number } of orders)
-    expect(walk?.text).toContain(`€40.00 is due back to you for order ${number}.`)
-  expect(walk?.text.match(/your money back the way you paid/g)).toHaveLength(1)
+    expect(walk?.text).toContain(`You are due a refund of €40.00 for order ${number}.`)
+  expect(walk?.text.match(/a refund to your original payment method/g)).toHaveLength(1)
   expect(walk?.stop).toBeUndefined()
   expect(walk?.mail.neededBy).toBe((await eventNow()).start)
   expect(walk?.mail.notAfter).toBeUndefined()
   expect(await calendarIn(walk)).toMatch(/SEQUENCE:1.*STATUS:CANCELLED/s)
-  expect(ada?.text).toMatch(/€40.00 is due back.*you have paid nothing/s)
+  expect(ada?.text).toMatch(/due a refund of €40.00.*you have not been charged/s)
 })
 
 it('sends a shop’s guest to the shop', async () => {
@@ -107,7 +107,7 @@ it('sends a shop’s guest to the shop', async () => {
   for (const act of [() => postpone(9), cancel]) {
     await act()
     const [letter, ...more] = await mailed()
-    expect(letter?.text).toMatch(/€40.00.*the shop where you paid/s)
+    expect(letter?.text).toMatch(/€40.00.*the online shop where you paid/s)
     expect(letter?.text).not.toContain('box office')
     expect(more).toEqual([])
   }
@@ -152,7 +152,9 @@ it('sends a shop’s guest to the box office if they paid there', async () => {
   })
   await selling.collect(seller, { ...step(order), payments: cash(hall.adultMinor) })
   await cancel()
-  expect(await mailed()).toMatchObject([{ text: expect.stringMatching(/€40.00 is due back.*box office/s) }])
+  expect(await mailed()).toMatchObject([
+    { text: expect.stringMatching(/due a refund of €40.00.*box office/s) },
+  ])
 })
 
 it('keeps a typed address for months while its ticket is to come, and forgets it afterwards', async () => {
@@ -177,7 +179,7 @@ it('keeps a typed address for months while its ticket is to come, and forgets it
   await postpone(9)
   const [letter] = await mailed()
   expect(letter?.text).toMatch(
-    /has moved from.*you can have €40.00 back.*before the doors open.*\nHall.*seat 1/is,
+    /has moved from.*you can claim a refund of €40.00.*before the doors open.*\nHall.*seat 1/is,
   )
   expect(await calendarIn(letter)).toMatch(/SEQUENCE:2.*LOCATION:Hall/s)
   await months(3)
@@ -215,8 +217,8 @@ it('says after a postponement that a reservation is unpaid, and when it runs out
   const { order } = await selling.reserve(seller, { ...(await hold(0)), buyer: 'ada', until })
   await postpone(9)
   const [letter] = await mailed()
-  expect(letter?.text).toMatch(/€40.00 is still to pay.*runs out on .*\d:\d\d/)
-  expect(letter?.text).not.toContain('stays valid')
+  expect(letter?.text).toMatch(/€40.00 left to pay.*expires on .*\d:\d\d/)
+  expect(letter?.text).not.toContain('still valid')
 
   const taken = { ...step(order), eventId, lines: order.lines, discountMinor: 0, at: fromNow(0), by: 'ada' }
   const shown = withEventsNow(tills.north.replica.state, { lines: [], cancelled: [taken] })
@@ -238,7 +240,7 @@ it('names the seat that was refunded, and says where a new gift card is', async 
   await cancel()
   await cancelling.toGiftCard(seller, { ...step(order), code: 'NEW' })
   expect((await mailed()).map(({ text }) => text).join()).toMatch(
-    /€40.00 was put on a new gift card.*box office/,
+    /€40.00 has been put on a new gift card.*box office/,
   )
 })
 
@@ -249,7 +251,7 @@ it('calls no money due that was paid back while the email waited', async () => {
   expect(await mailed()).toHaveLength(1)
   await tills.north.selling.paidBack(tills.north.seller, step(order))
   const all = await mailed()
-  expect(all.map(({ text }) => [/paid out in cash/.test(text), /due back/.test(text)])).toEqual([
+  expect(all.map(({ text }) => [/refunded in cash/.test(text), /due a refund/.test(text)])).toEqual([
     [true, false],
     [true, false],
   ])

@@ -45,7 +45,7 @@ describe('a subscription', () => {
     })
     await service.markRead('ben')
     expect((await inbox.next()).value).toMatchObject({ notifications: [{ isRead: true }] })
-    expect((await service.list('ben', 'en')).notifications[0]?.text).toContain('has only 219 places left')
+    expect((await service.list('ben', 'en')).notifications[0]?.text).toContain('has only 219 tickets left')
     await inbox.return()
   })
 
@@ -73,7 +73,7 @@ describe('a subscription', () => {
     await sell(0)
     await look(notifier)
     await sell(1)
-    expect(await letters()).toMatchObject([{ text: expect.stringContaining('only 218 places left') }])
+    expect(await letters()).toMatchObject([{ text: expect.stringContaining('only 218 tickets left') }])
   })
 
   it('to a sold-out event tells when places come back, and a waiting email says only what is so', async () => {
@@ -100,7 +100,7 @@ describe('a subscription', () => {
     await service.subscribe({ username: 'cara', eventId: 'tiny', limit: 100 })
     expect(await subjects()).toEqual(['ada Sold out'])
     await refund(order)
-    expect(await subjects()).toEqual(['ada Places again', 'cara Places again'])
+    expect(await subjects()).toEqual(['ada Tickets available again', 'cara Tickets available again'])
     await sellOut()
     expect(await subjects()).toEqual(['ada Sold out'])
   })

@@ -110,8 +110,8 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
     ['has-tickets', 'no-place', 'has-tickets', 'no-place'].map(state => ({ state, knowsDate: false })),
   )
   expect((await page.entries.noShows({ eventId })).parties).toMatchObject([
-    { name: 'Blank 101' },
-    { name: 'Blank 103' },
+    { name: 'Manual ticket 101' },
+    { name: 'Manual ticket 103' },
   ])
 
   for (const [n, { orderId, hasPlace }] of [...manualTickets.entries()].reverse()) {

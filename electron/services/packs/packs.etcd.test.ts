@@ -83,7 +83,7 @@ it('saves and prints a pack before the start, gives each free seat to one window
     ['201', '202'],
   ])
   expect(first.html).toMatch(
-    /Young, &#60;Ada&#62; \(4\).*paid, to collect.*A 1–4: Young.*Your places<\/span><span>300/s,
+    /Young, &#60;Ada&#62; \(4\).*paid, to collect.*A 1–4: Young.*Your allocation<\/span><span>300/s,
   )
   expect(first.html).toMatch(/<article>.*Section _.*Row and seat _.*Price _/s)
   expect(atob((await page.standstill.pack({ eventId })).base64)).toMatch(/^%PDF/)
@@ -149,14 +149,14 @@ it('gives a blank its seat after sales have ended, and books only its money if t
     { blank: 104, state: 'seated' },
   ])
   await page.packs.save({ eventId })
-  expect((await packAt(till)).html).toMatch(/Guests without a place.*Blank 102/s)
+  expect((await packAt(till)).html).toMatch(/Customers without a seat.*Manual ticket 102/s)
   expect(await page.orders.get({ orderId: doubleSale.orderId })).toMatchObject({
-    customerName: 'Blank 102',
+    customerName: 'Manual ticket 102',
     note: expect.stringContaining('Row A, seat 1'),
     lines: [],
     payments: [{ method: 'card', status: 'captured', amountMinor: 40_00 }],
   })
-  const { rows } = await other.orders.find({ of: { by: 'text', text: 'Blank 102' } })
+  const { rows } = await other.orders.find({ of: { by: 'text', text: 'Manual ticket 102' } })
   expect(rows).toMatchObject([{ orderId: doubleSale.orderId }])
   const race = await Promise.all([enterManualTicket(page, 105, 'B 5'), enterManualTicket(other, 201, 'B 5')])
   expect(race.map(({ hasPlace }) => hasPlace).sort()).toEqual([false, true])

@@ -37,7 +37,7 @@ it('corrects an invoice when one of its dates is cancelled, and mails it with th
       }),
     )
   const told = new RegExp(
-    `€46.67 is now to pay for invoice ${invoice?.number}.*invoice-${invoice?.number}.pdf`,
+    `The amount due on invoice ${invoice?.number} is now €46.67.*invoice-${invoice?.number}.pdf`,
   )
   await expect.poll(letters, { timeout: 60_000 }).toContainEqual(expect.stringMatching(told))
   expect(invoicePaper(await staff.orders.get({ orderId }), venue)).toMatchObject({

@@ -72,7 +72,7 @@ it('gives a deposit a receipt that says what is left, and keeps the drawer shut 
   })
   await until(page, ({ jobs }) => jobs.filter(({ state }) => state === 'printed').length === 2)
   await printer.hungUp()
-  expect(textsOf(till)[0]).toMatch(/Deposit +T01-R000001.*Deposit, Cash +€15\.00\nLeft to pay +€25\.00/s)
+  expect(textsOf(till)[0]).toMatch(/Deposit +T01-R000001.*Deposit, Cash +€15\.00\nBalance due +€25\.00/s)
   expect(printer.kicks).toBe(1)
 })
 
@@ -86,7 +86,7 @@ it('gives a refund a receipt of its own, with its seat, its sum and a line to si
   const places = order.lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   await page.orders.refund({ ...step(), orderId: order.orderId, places, amountMinor: 35_00 })
   await printer.printed(4)
-  expect(textsOf(till)[3]).toMatch(/Refund receipt.*amounts kept +−?-?€5\.00.*Refund +€35\.00.*signature/s)
+  expect(textsOf(till)[3]).toMatch(/Refund receipt.*and deductions +−?-?€5\.00.*Refund +€35\.00.*signature/s)
 })
 
 it('prints the gift card that a guest takes for a cancelled performance', async () => {

@@ -50,7 +50,7 @@ it('prints ticket, receipt, test ticket, test page and invoice of a German venue
   })
   expect(invoice?.billTo).toContain('Österreich')
   expect(invoice?.closing).toContain('Sonntag, 1. März 2099')
-  const ofInvoice = JSON.stringify({ ...invoice, house: 0 })
+  const ofInvoice = JSON.stringify({ ...invoice, venue: 0 })
     .replace(/"\w+":/g, '')
     .split('"')
   expect(

@@ -51,7 +51,7 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)(
     })
     const input = Buffer.from((await page.paper.pdf({ orderId, what: 'receipt' })).base64, 'base64')
     expect(spawnSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }).stdout).toMatch(
-      /Receipt, updated.*Last change/is,
+      /Updated receipt.*Last updated/is,
     )
   },
 )
@@ -112,7 +112,7 @@ it('keeps the date of a refunded ticket after a postponement, and calls the copy
     await printer.printed(before + 1)
     return printer.sheets[before]?.lines.join('\n') ?? ''
   }
-  await expect.poll(() => copyOf(kept)).toMatch(/Receipt, updated.*3 May 2099/is)
+  await expect.poll(() => copyOf(kept)).toMatch(/Updated receipt.*3 May 2099/is)
   expect(await copyOf(voided)).not.toContain('May 2099')
   expect(await page.orders.get({ orderId: voided.orderId })).toMatchObject({ lines: [{ eventStart }] })
 })

@@ -67,7 +67,7 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   expect(ada.lines[0]?.season?.card).toBe(1)
   const letter = () => provider.taken.find(({ to }) => to === 'ada@example.test')?.source
   await expect.poll(letter, { timeout: 30_000 }).toBeDefined()
-  expect((await PostalMime.parse(letter() ?? '')).text).toMatch(/keeping your seats for next.*€110.00/s)
+  expect((await PostalMime.parse(letter() ?? '')).text).toMatch(/holding your seats for next.*€110.00/s)
 
   await staff.customers.create({ username: 'adah', name: 'ada', email: 'other@example.test' })
   await staff.customerRecords.merge({ username: 'ada', into: 'adah' })

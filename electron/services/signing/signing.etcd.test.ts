@@ -32,7 +32,7 @@ it('signs each receipt and Z report once with a counter, notes a failure, and se
 
   const papers = printer.sheets.map(({ lines }) => lines.join('\n'))
   const signed = papers.map(
-    text => /no legal value.*Counter +(\d+)/s.exec(text)?.[1] ?? /Not signed/.exec(text)?.[0],
+    text => /not legally valid.*Counter +(\d+)/s.exec(text)?.[1] ?? /Not signed/.exec(text)?.[0],
   )
   expect(signed).toEqual([undefined, '1', '2', 'Not signed', '3', undefined, expect.stringMatching(/[12]/)])
   expect(papers[0]).toContain('TickETCD 0.0.0-test')

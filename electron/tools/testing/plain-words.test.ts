@@ -6,7 +6,7 @@ const machineRoom =
   /\b(revision|nodes?\b|levels?\b|hash|cluster|etcd|quorum|leases?\b|replica|keyspace|leader\b|endpoint|snapshot|reporting copy|sql\b|duckdb|database|checksum|stufe\b|datenbank|prüfsumme|berichtskopie)|knoten|\s--[a-z]/i
 
 /** Anybody may be told where an admin goes. */
-const wayForAdmins = /(under|unter) Cluster|Cluster →/g
+const wayForAdmins = /(under|unter) Cluster( → Cluster connection)?|Cluster →/g
 
 /** Files, and words in them, that only admins read, or that people type and no screen shows. */
 const exempt = [

@@ -3,13 +3,13 @@ import { catalogues } from '#shared/languages/all'
 import { closest, labelAsked, namedCard } from './closest'
 
 it.each([
-  ['en', 'vat', ['Tax', 'The house']],
-  ['en', 'VAT number', ['The house']],
-  ['en', 'sort code', ['The house']],
-  ['en', 'ticket footer', ['The house']],
-  ['en', 'change the company name', ['The house']],
-  ['en', 'tax', ['Tax', 'The house']],
-  ['en', 'time zone', ['The house']],
+  ['en', 'vat', ['Tax', 'Venue details']],
+  ['en', 'VAT number', ['Venue details']],
+  ['en', 'sort code', ['Venue details']],
+  ['en', 'ticket footer', ['Venue details']],
+  ['en', 'change the company name', ['Venue details']],
+  ['en', 'tax', ['Tax', 'Venue details']],
+  ['en', 'time zone', ['Venue details']],
   ['en', 'receipt printer', ['This till’s printer']],
   ['en', 'leave', []],
   ['en', 'logo', []],

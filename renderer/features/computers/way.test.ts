@@ -8,16 +8,22 @@ import { actsFor, saferSentence, waySentence } from './way'
 const off = { isOn: false }
 
 it.each([
-  [topologyOf('one', [leader, onlyTill]), /on one computer, Weighroom.*a second computer/],
-  [topologyOf('copy', [leader, copy, onlyTill]), /takes over at Foyer.*without a screen is enough/],
-  [topologyOf('copy', [leader, copy, { role: 'till' }]), /three computers a vote each/],
-  [topologyOf('three', [leader, follower, follower]), /any one of them may fail.*outside the building/],
-  [topologyOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
+  [topologyOf('one', [leader, onlyTill]), /All data is stored on Weighroom.*a second computer/],
+  [
+    topologyOf('copy', [leader, copy, onlyTill]),
+    /fail over to the standby, Foyer.*without a screen is enough/,
+  ],
+  [topologyOf('copy', [leader, copy, { role: 'till' }]), /make three computers voting nodes/],
+  [topologyOf('three', [leader, follower, follower]), /Any one of them can fail.*off site/],
+  [topologyOf('three', [leader, follower, off]), /One more failure will stop sales. Switch on Studio/],
   [
     topologyOf('copy', [leader, { ...copy, ...off }, { role: 'till' }]),
-    /only there.*Switch on Foyer.*Studio then takes its place/,
+    /only on the primary.*Switch on Foyer.*Studio takes its place/,
   ],
-  [{ ...topologyOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
+  [
+    { ...topologyOf('three', [leader, off, off]), canSell: false },
+    /^Sales require a quorum of two voting nodes that can reach each other/,
+  ],
 ])('says the way of venue %#, and its next step', (topology, words) => {
   expect(`${waySentence(topology)} ${saferSentence(topology)}`).toMatch(words)
 })
@@ -43,7 +49,7 @@ it('draws the links to a silent computer as broken, whatever it last said', () =
 })
 
 it.each([
-  [1, 'Switch on Foyer or Office. One is enough.'],
+  [1, 'Switch on Foyer or Office. Only one is needed.'],
   [2, 'Switch on Foyer and Office. Sales will then start automatically.'],
 ])('names the computers to switch on when %i of two must be', (needed, says) => {
   const stop = { is: 'switch-on' as const, names: ['Foyer', 'Office'], needed }

@@ -120,7 +120,7 @@ describe('the form of an event', () => {
   it('takes no new start for a performance that had guests long ago', () => {
     const startOf = (start: string, hasBuyers: boolean) =>
       draftProblems(seen, { nowMs, timeZone, standing: { ...standing, start, hasBuyers } }).start
-    expect(startOf('2023-07-02T20:30', true)).toMatch(/long over/)
+    expect(startOf('2023-07-02T20:30', true)).toMatch(/too far in the past/)
     expect([startOf('2023-07-02T20:30', false), startOf('2026-06-30T20:30', true)]).toEqual([
       undefined,
       undefined,

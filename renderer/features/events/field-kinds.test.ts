@@ -4,7 +4,7 @@ import { closesHint, typedMinutes } from './field-kinds'
 it('names the close that an empty field stands for', () => {
   expect(closesHint([{ end: '' }])).toBe('Default: 30 minutes after the start')
   expect(closesHint([{ end: '2026-12-01T22:00' }])).toBe('Default: when the event ends')
-  expect(closesHint([{ end: '2026-12-01T22:00' }, {}])).toMatch(/when it ends.*half an hour/)
+  expect(closesHint([{ end: '2026-12-01T22:00' }, {}])).toMatch(/at the end time.*30 minutes/)
 })
 
 it('reads minutes with their unit', () => {

@@ -1,6 +1,8 @@
 /** How people ask for everyday tasks, where the words alone would lead to another part of the manual first. */
 export const askedAs: Record<string, string[]> = {
-  'counter/selling#make-a-cash-sale': ['student', 'concession', 'receipt', 'sign out', 'log out'],
+  'counter/selling': ['selling'],
+  'counter/selling#make-a-cash-sale': ['student', 'concession', 'receipt'],
+  'counter/selling#switch-cashiers-or-sign-out': ['sign out', 'log out'],
   'counter/selling#add-discounts-comps-and-extras': ['sell gift card'],
   'counter/selling#take-a-card-payment': ['credit card', 'debit card'],
   'counter/selling#use-keyboard-shortcuts': ['shortcuts', 'keyboard'],
@@ -10,9 +12,15 @@ export const askedAs: Record<string, string[]> = {
     'cancel reservation',
     'unpaid invoice',
   ],
-  'counter/after-the-sale#refund-or-void-an-order': ['money back', 'cancel a sale', 'pay back what is due'],
+  'counter/after-the-sale#refund-or-void-an-order': [
+    'refund',
+    'money back',
+    'cancel a sale',
+    'pay back what is due',
+  ],
   'counter/after-the-sale#exchange-tickets': ['change seats', 'change date'],
-  'counter/after-the-sale#reprint-a-lost-ticket': ['lost ticket', 'wrong change'],
+  'counter/after-the-sale#reprint-a-lost-ticket': ['lost ticket'],
+  'counter/after-the-sale#correct-a-payment': ['wrong change'],
   'counter/cash-drawer#cash-up-and-close-a-shift': [
     'close till',
     'end shift',
@@ -28,6 +36,10 @@ export const askedAs: Record<string, string[]> = {
   'counter/cash-drawer#approve-a-z-report-or-count-the-safe': ['count the safe'],
   'counter/house-seats#hold-seats': ['block seats'],
   'counter/collections#hand-over-tickets': ['will call'],
+  'counter/collections': ['pick-ups'],
+  'counter/front-of-house': ['tonight'],
+  'office/settings': ['house', 'money', 'selling'],
+  'office/email#set-up-the-mail-server': ['mail'],
   'counter/offline-pack#prepare-the-offline-pack': ['attendee list'],
   'office/reports#find-the-right-report': ['pace', 'sold out'],
   'office/events#create-an-event': ['new event', 'presale'],

@@ -23,7 +23,9 @@ it('has the page and the heading that each screen, each form and each everyday q
 
 it('links to its own pages only, and shows its own pictures', () => {
   const html = pageAsHtml('office/reconciliation')
-  expect(html).toContain('data-page="operating/health#run-an-integrity-check">run the proof</button>')
+  expect(html).toContain(
+    'data-page="operating/health#run-an-integrity-check">run the integrity check</button>',
+  )
   expect(html).toMatch(/<img src="[^"]*day-full[^"]*"/)
   expect(html).toContain('https://portal.occ.pt/en/node/12748')
   expect(pageAsHtml(contents)).not.toContain('engineers')
@@ -41,23 +43,23 @@ it('leads each link with an anchor to its heading, and gives each link of the se
 })
 
 it.each([
-  ['take a backup', 'Take a backup, and choose where it goes'],
-  ['reprint', 'Reprint, or correct a payment'],
-  ['lost ticket', 'Reprint, or correct a payment'],
-  ['drawer short', 'Cash up: count and close'],
+  ['take a backup', 'Take a backup'],
+  ['reprint', 'Reprint a lost ticket'],
+  ['lost ticket', 'Reprint a lost ticket'],
+  ['drawer short', 'Cash up and close a shift'],
   ['raise prices', 'Change an event or a production'],
-  ['cash up', 'Cash up: count and close'],
-  ['Shift+F10', 'Give money back to a card'],
-  ['shift f10', 'Give money back to a card'],
-  ['how do I refund', 'Refund or void'],
+  ['cash up', 'Cash up and close a shift'],
+  ['Shift+F10', 'Refund to a card'],
+  ['shift f10', 'Refund to a card'],
+  ['how do I refund', 'Refund or void an order'],
   ['add cashier', 'Add a cashier, manager or admin'],
   ['add user', 'Add a cashier, manager or admin'],
-  ['booking fee', 'Set booking fee and tax'],
-  ['comp', 'Prices and extras'],
-  ['complimentary', 'Prices and extras'],
+  ['booking fee', 'Set the booking fee and tax'],
+  ['comp', 'Add discounts, comps and extras'],
+  ['complimentary', 'Add discounts, comps and extras'],
   ['how do I change a seat', 'Exchange tickets'],
-  ['e-mail a ticket', 'Find the order'],
-  ['comps', 'Prices and extras'],
+  ['e-mail a ticket', 'Find an order'],
+  ['comps', 'Add discounts, comps and extras'],
   ['cancel a show', 'Close, remove or cancel an event'],
   ['delete event', 'Close, remove or cancel an event'],
   ['duplicate event', 'Copy an event'],
@@ -67,10 +69,21 @@ it.each([
   ['postponing', 'Cancel or postpone a performance'],
   ['promo code', 'Create a voucher'],
   ['coupon', 'Create a voucher'],
-  ['Ticket keys', 'Shut a till out'],
+  ['Ticket keys', 'Revoke access for a till'],
   ['PIN locked', 'Set a PIN, or replace a locked one'],
   ['GDPR', 'Erase a customer (GDPR)'],
   ['audit trail', 'Read the audit trail'],
+  ['sign out', 'Switch cashiers or sign out'],
+  ['log out', 'Switch cashiers or sign out'],
+  ['wrong change', 'Correct a payment'],
+  ['House', 'Settings'],
+  ['Money', 'Settings'],
+  ['Selling', 'Settings'],
+  ['Selling', 'Selling tickets'],
+  ['Mail', 'Set up the mail server'],
+  ['Tonight', 'Front of house'],
+  ['Pick-ups', 'Collections'],
+  ['e-mail', 'Email'],
   ['populate', 'Commands'],
   ['check-figures', 'Commands'],
 ])('finds the answer to “%s” among the first two', (words, title) => {

@@ -77,7 +77,9 @@ export function partsWith(words: string): Part[] {
     },
   )
   // The reference is for programmers, and must not crowd out what the staff looks for.
-  const isReference = ({ page }: Part) => Number(page.startsWith('reference/'))
+  const definesCommand = (text: string) => asked.includes('-') && text.includes(`\n| \`${asked}\``)
+  const isReference = (part: Part) =>
+    Number(part.page.startsWith('reference/') && !definesCommand(part.words))
   const ranked = found
     .flatMap(({ id }) => parts[id] ?? [])
     .sort((one, other) => isReference(one) - isReference(other))

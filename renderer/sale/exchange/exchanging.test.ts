@@ -151,7 +151,7 @@ describe('an exchange', () => {
     expect(not.now().exchange?.stands).toEqual({ is: 'choosing' })
     expect(not.notices.at(-1)).toMatchObject({
       what: 'The exchange did not go through.',
-      next: expect.stringContaining('Give the €20.00 cash back.'),
+      next: expect.stringContaining('Return the €20.00 cash.'),
     })
     // No delayed copy of the first step can take effect now, so the retry has a new id.
     await not.settle(cash)

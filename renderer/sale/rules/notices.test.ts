@@ -79,8 +79,8 @@ describe('noticeOf', () => {
 
 describe('holdEndedNotice', () => {
   it('blames the time only if it has run out', () => {
-    expect(holdEndedNotice(lines, false, 200, 'UTC').what).toContain('time to pay ran out')
-    expect(holdEndedNotice(lines, false, 60_000, 'UTC').what).toContain('by a restore')
+    expect(holdEndedNotice(lines, false, 200, 'UTC').what).toContain('basket has expired')
+    expect(holdEndedNotice(lines, false, 60_000, 'UTC').what).toContain('when a backup was restored')
   })
 
   it('offers to hold again, but not what was cancelled', () => {

@@ -145,7 +145,7 @@ describe('the sentence for a refusal', () => {
     setRefusalTimeZone('Europe/Berlin')
     const data = { name: 'Hamlet', start: '2026-11-20T18:30:00Z', reason: 'cancelled' as const }
     expect(refusalSentence(new Refusal('NOT_ON_SALE', data)).what).toBe(
-      'Hamlet, Fri 20 Nov 19:30 is cancelled.',
+      'Hamlet, Fri 20 Nov 19:30 has been cancelled.',
     )
   })
 
@@ -164,7 +164,9 @@ describe('the sentence for a refusal', () => {
     const free = { eventId: 'e1', areaId: 'stalls', slot: 10 }
     const next = (data: RefusalData<'HOLD_EXPIRED'>) =>
       refusalSentence(new Refusal('HOLD_EXPIRED', data)).next
-    expect(next({ stillFree: [free], gone: [] })).toBe('They are all still available, so you can hold them again.')
+    expect(next({ stillFree: [free], gone: [] })).toBe(
+      'They are all still available, so you can hold them again.',
+    )
     expect(next({ stillFree: [free], gone: [taken] })).toMatch(
       /^1 of them can be held again\. Row F, seat 9 is held/,
     )
@@ -175,7 +177,7 @@ describe('the sentence for any failure', () => {
   it('tells a call that never left from one whose outcome is unknown', () => {
     expect(failureSentence(new Disconnected(false)).next).toContain('Nothing was sent')
     expect(failureSentence(asFailedRead(new Disconnected(true))).next).toContain('may be out of date')
-    expect(failureSentence(new Disconnected(true)).what).toContain('may have been done')
+    expect(failureSentence(new Disconnected(true)).what).toContain('may or may not have gone through')
   })
 
   it('keeps the inner words of a fault to itself', () => {

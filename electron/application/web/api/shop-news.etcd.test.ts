@@ -33,7 +33,7 @@ it('tells a guest that the shop has released their reservation', async () => {
   const { call, order } = await openShop(venue.till)
   const { orderId } = await order(1, { guest: { name: 'Ada Marsh', email: 'ada@example.test' } })
   await call(`POST /orders/${orderId}/cancel`)
-  await mail.hears('ada@example.test', 'Your reservation is cancelled')
+  await mail.hears('ada@example.test', 'Your reservation has been cancelled')
 })
 
 it('sends an order and its news to a corrected address only, without the name that the first one has', async () => {
@@ -54,9 +54,9 @@ it('sends an order and its news to a corrected address only, without the name th
   await admin.cancelling.postpone({ eventId: other.eventId, seenStart: other.start, start: inDays(25) })
   const postponed = async () => (await shop.call(`GET /orders/${orderId}`)).body.postponedEventIds
   await expect.poll(postponed).toEqual([other.eventId])
-  await mail.hears(right, 'stays valid for the new start')
+  await mail.hears(right, 'is still valid for the new date and time')
   await shop.cancelEvent()
-  await mail.hears(right, `Order ${number} keeps 1 ticket`)
+  await mail.hears(right, `You still have 1 ticket in order ${number}`)
   expect((await mail.lettersTo(right)()).join()).not.toContain('Bracken')
   expect(await mail.lettersTo(wrong)()).toEqual([])
 

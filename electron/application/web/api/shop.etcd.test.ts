@@ -74,7 +74,7 @@ it('a client made from the document sells to a guest, has the tickets mailed, an
       subject?.startsWith('Your receipt'),
     )?.text
   await expect.poll(lateLetter, { timeout: 30_000 }).toBeDefined()
-  expect(await lateLetter()).toMatch(/A Talk.+is cancelled.+no valid tickets/s)
+  expect(await lateLetter()).toMatch(/A Talk.+has been cancelled.+no longer has any valid tickets/s)
 
   const books = programAt(api, await makeKey(admin, 'read-sales'))
   const figures = async () => {

@@ -114,18 +114,22 @@ describe('the money of an order', () => {
     [
       'a release that kept money',
       { status: 'released', refunds: [refund(1_00)] },
-      'is order-paid: released, but 3900 has not been refunded',
+      'order-paid: is released, but 3900 has not been refunded',
     ],
-    ['a void order that kept money', { status: 'void' }, 'is order-paid: void, but 4000 has not been refunded'],
+    [
+      'a void order that kept money',
+      { status: 'void' },
+      'order-paid: is void, but 4000 has not been refunded',
+    ],
     [
       'a discount that the total forgot',
       { discounts: [{ name: 'Friend', amountMinor: 1_00 }] },
-      'order-total: its total is 4000, and its lines make 3900',
+      'order-total: its total is 4000, but its lines add up to 3900',
     ],
     [
       'a fee that the total forgot',
       { fees: [{ name: 'Counter', amountMinor: 1_00 }] },
-      'order-total: its total is 4000, and its lines make 4100',
+      'order-total: its total is 4000, but its lines add up to 4100',
     ],
   ])('does not for %s', (_, fields, broken) => {
     expect(brokenBy(fields)).toEqual([broken])

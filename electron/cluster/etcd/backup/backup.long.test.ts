@@ -349,7 +349,7 @@ describe('restoring', () => {
     }
     writeFileSync(planPath, killed)
     await cluster.restart()
-    expect(englishOf(cluster.undone ?? '')).toContain('was closed before it was finished')
+    expect(englishOf(cluster.undone ?? '')).toContain('was closed before the operation finished')
     expect(await contentOf(connection)).toEqual({ now: 'v' })
   })
 

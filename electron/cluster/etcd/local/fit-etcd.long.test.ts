@@ -92,7 +92,7 @@ const onWindows = process.platform === 'win32'
 describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no shell script)', () => {
   const needs = (version: string) => ({
     reason: 'etcd-unfit',
-    message: expect.stringContaining(`needs etcd ${version} or newer. It is not damaged`),
+    message: expect.stringContaining(`requires etcd ${version} or later. It is not damaged`),
   })
 
   it('is passed over for one that fits, even for one with known faults', async () => {
@@ -176,7 +176,7 @@ describe.skipIf(onWindows)('an etcd that is newer than this application (Windows
     const binary = await realAs('4.0.0', withoutFlag('data-dir'))
     await expect(start({ dataDir: freshFolder(), binary })).rejects.toMatchObject({
       reason: 'etcd-unfit',
-      message: expect.stringMatching(/^etcd 4\.0\.0 is too new .* does not know --data-dir\./),
+      message: expect.stringMatching(/^etcd 4\.0\.0 is too new .* does not support --data-dir\./),
     })
   })
 })

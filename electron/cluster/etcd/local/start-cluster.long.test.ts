@@ -184,7 +184,7 @@ describe('a cluster that cannot start', () => {
     const server = await holdPort(peerPort)
     const outcome = start()
     await expect(outcome).rejects.toMatchObject({ name: 'LocalClusterFailure', reason: 'port-taken' })
-    await expect(outcome).rejects.toThrow(`Port ${peerPort}, which belongs to this data folder's cluster,`)
+    await expect(outcome).rejects.toThrow(`This data folder's cluster needs port ${peerPort},`)
     if (process.platform === 'linux') await expect(outcome).rejects.toThrow(`(process ${process.pid})`)
     await new Promise(resolve => server.close(resolve))
 
@@ -206,7 +206,7 @@ describe('a cluster that cannot start', () => {
     await expect(start()).rejects.toMatchObject({
       reason: 'not-started',
       message: expect.stringMatching(
-        /^The embedded cluster does not start\. node-1: ended .+, saying ".+"\.$/,
+        /^The embedded cluster could not start\. node-1: ended .+, saying ".+"\.$/,
       ),
     })
   })

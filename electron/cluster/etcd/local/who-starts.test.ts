@@ -44,7 +44,7 @@ describe('which nodes start', () => {
     expect(() => starting(nodes)).toThrow(
       new LocalClusterFailure(
         'data-lost',
-        'At least 2 of 3 nodes must be intact to guarantee that no sales are missing. Currently, node-1 is intact, node-2 has no data, node-3 has an older copy of its data.',
+        'At least 2 of 3 nodes must be intact to guarantee that no sales are missing. Currently, node-1 is intact, node-2 has no data, node-3 has outdated data.',
       ),
     )
   })

@@ -88,7 +88,7 @@ describe.skipIf(process.platform === 'win32')(
       const roster = venueOf({ office: '3.5', new: undefined })
       const options = { environment: environmentWith('3.6.14', mirror.url) }
       await expect(nodeOf(roster, options)).rejects.toThrow(
-        /^The venue runs etcd 3\.5, which this computer could not get\..*ETCD_BIN: etcd 3\.6\.14 is not the venue’s/,
+        /^The venue runs etcd 3\.5, which this computer could not obtain\..*ETCD_BIN: etcd 3\.6\.14 is not the version that the venue runs/,
       )
       expect(mirror.requests.filter(path => !path.startsWith('/v3.5.'))).toEqual([])
 

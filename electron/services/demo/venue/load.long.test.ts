@@ -42,7 +42,7 @@ describe('loading the demo', () => {
     expect(loaded).toEqual({ outcome: 'loaded', users: 4, keys: kvs.length })
     expect(kvs.filter(({ key, value }) => problemWith(key, value))).toEqual([])
     expect(withoutPeople(kvs)).toEqual(sorted(await buildDemo({ seed: 1, now: new Date(now).toISOString() })))
-    expect(sentences.at(-1)).toBe('Moving into The Weighhouse: 100 %')
+    expect(sentences.at(-1)).toBe('Loading The Weighhouse: 100 %')
 
     for (const { username, role, password } of demoVenue.users) {
       const kv = kvs.find(({ key }) => key === keyspace.user.key(username))

@@ -264,7 +264,7 @@ describe('a receipt', () => {
     expect(['T03-R1', 'T03-R2'].map(totalOf)).toEqual(['€20.00', '€48.00'])
 
     const sumsOf = (parts: typeof refunds) => refundPaper(order({ refunds: parts }), venue, 'T03-R1')?.sums
-    expect(sumsOf(refunds)).toEqual([{ name: 'With another receipt', amount: '−€48.00' }])
+    expect(sumsOf(refunds)).toEqual([{ name: 'On another receipt', amount: '−€48.00' }])
     expect(
       sumsOf(
         refunds.map(own => (own.method === 'card' ? { ...own, status: 'due', receipt: undefined } : own)),
@@ -283,8 +283,8 @@ describe('a receipt', () => {
     })
     expect(refundPaper(exchanged, venue)).toMatchObject({
       items: [
-        { name: 'The first choice', detail: expect.stringMatching(/^Given in exchange/), each: '€85.70' },
-        { name: 'The second choice', detail: expect.stringMatching(/^Received instead/), each: '€52.50' },
+        { name: 'The first choice', detail: expect.stringMatching(/^Exchanged on/), each: '€85.70' },
+        { name: 'The second choice', detail: expect.stringMatching(/^Replaced by/), each: '€52.50' },
       ],
       total: { amount: '€33.20' },
     })
@@ -315,7 +315,7 @@ describe('a receipt', () => {
     } as const
     expect(receiptPaper(order({ ...reserved, payments: [] }), venue)).toMatchObject({
       billTo: ['Lynch'],
-      closing: expect.stringMatching(/^Kept for you until .*22 Nov/),
+      closing: expect.stringMatching(/^Reserved for you until .*22 Nov/),
     })
   })
 
@@ -335,7 +335,7 @@ describe('a receipt', () => {
     )
     expect(paper.items.at(-1)).toMatchObject({
       name: 'The first choice',
-      detail: expect.stringMatching(/^Given in exchange on .*22 Nov/),
+      detail: expect.stringMatching(/^Exchanged on .*22 Nov/),
       amount: '–',
     })
     expect(paper.settlement.map(({ name, amount }) => `${name} ${amount}`)).toEqual([

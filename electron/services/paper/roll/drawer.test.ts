@@ -163,13 +163,13 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
       ...['Rate 19 %', 'Before tax €33.61', 'Tax €6.39', 'Gross €40.00'],
     ],
     Tickets: [
-      '32 Sold for the day €900.00',
+      '32 Sold on the day €900.00',
       '20 Sold in advance €1,000.00',
-      '2 Of these, free €0.00',
+      '2 Of which free €0.00',
       '1 Tickets returned −€30.00',
-      'Printed again 1',
+      'Reprinted 1',
     ],
-    'Gift card liability': ['2 Sold €100.00', '1 Redeemed −€40.00', 'Change in what is owed €60.00'],
+    'Gift card liability': ['2 Sold €100.00', '1 Redeemed −€40.00', 'Change in liability €60.00'],
     Cash: expect.arrayContaining(['Expected €520.00', 'Difference, short −€5.00', 'To the safe €365.00']),
     'Notes and coins': ['10 €50.00 €500.00', '3 €5.00 €15.00'],
     Counts: expect.arrayContaining([

@@ -30,10 +30,10 @@ it('tells of a node that fell silent, and that selling goes on', () => {
 it('tells that selling stopped, and that it goes on', () => {
   expect(happened(status('electing', ['b']), status('no-quorum', ['b', 'c']))).toMatchObject([
     { tone: 'danger' },
-    { says: 'c does not answer.' },
+    { says: 'c is unreachable.' },
   ])
   expect(happened(status('selling', ['b']), status('selling', ['b', 'c']))).toMatchObject([
-    { says: 'c does not answer.' },
+    { says: 'c is unreachable.' },
   ])
   expect(happened(status('no-quorum'), status('selling'))).toMatchObject([{ tone: 'ok' }])
 })

@@ -47,12 +47,12 @@ describe('can we sell?', () => {
   it('says how many nodes are missing', () => {
     const nodes = [node('a'), silent('b'), silent('c')]
     expect(canSell(health({ nodes }), 'no-quorum', now).evidence).toBe(
-      '1 of 3 nodes answers; 2 are needed. Everything sold so far is safe.',
+      '1 of 3 nodes is reachable, but a quorum needs 2. All completed sales are safe.',
     )
   })
 
   it('is not known once the last write is older than the next ones should be', () => {
-    expect(canSell(health(), 'selling', now + 15_000)).toMatchObject({ value: 'Not known', tone: 'warn' })
+    expect(canSell(health(), 'selling', now + 15_000)).toMatchObject({ value: 'Unknown', tone: 'warn' })
   })
 
   it('is a no for a cluster that takes no writes, however well its nodes are', () => {
@@ -77,7 +77,7 @@ describe('is there a spare?', () => {
 
   it('is not known of nodes that cannot be asked', () => {
     const nodes = [node('a'), node('b', { endpoint: undefined, answers: false })]
-    expect(whatMayFail(health({ nodes, mayFail: { computers: -1, nodes: -1 } })).value).toBe('Not known')
+    expect(whatMayFail(health({ nodes, mayFail: { computers: -1, nodes: -1 } })).value).toBe('Unknown')
   })
 
   it('warns before the last failure that selling would stand', () => {
@@ -90,7 +90,7 @@ describe('is there a spare?', () => {
 })
 
 it.each([
-  [undefined, '75 % free'],
+  [undefined, '75% free'],
   [-5e6, 'For years'],
   [1e9, '3 days'],
   [4e9, 'Less than a day'],
@@ -106,13 +106,13 @@ it('tells how many orders fit until it has seen the space fill up', () => {
 
 it('tells the room that etcd counts: its file, however little of it is in use', () => {
   const space = { usedBytes: 1e8, fileBytes: 3.8e9, quotaBytes: 4e9, seenMs: 7_200_000, growthPerDayBytes: 1 }
-  expect(howLongSpace(health({ space }))).toMatchObject({ value: '5 % free', tone: 'warn' })
+  expect(howLongSpace(health({ space }))).toMatchObject({ value: '5% free', tone: 'warn' })
 })
 
 it('works out the share, the size and the orders that fit from the same figure', () => {
   const space = { usedBytes: 3.9e9, fileBytes: 4.15e9, quotaBytes: 4.3e9, seenMs: 0 }
   expect(howLongSpace(health({ space }))).toMatchObject({
-    value: '3 % free',
+    value: '3% free',
     evidence: expect.stringMatching(/^4\.2\sGB of 4\.3\sGB used.* 26,000 orders/),
   })
 })
@@ -126,7 +126,7 @@ it('names the size of the file on a full store', () => {
 it('shows the room of a larger limit while the alarm is still on', () => {
   const nodes = [node('a', { findings: [{ is: 'full' }] })]
   const space = { usedBytes: 2e9, fileBytes: 2e9, quotaBytes: 8e9, seenMs: 0 }
-  expect(howLongSpace(health({ nodes, space })).value).toBe('75 % free')
+  expect(howLongSpace(health({ nodes, space })).value).toBe('75% free')
 })
 
 it.each([
@@ -150,13 +150,13 @@ describe('what is to be done', () => {
     expect(toDo(health({ nodes }), 'selling', nothing)).toMatchObject([{ is: 'silent' }])
     expect(toDo(health({ nodes, task }), 'selling', nothing)).toEqual([])
     expect(toDo(health({ task }), 'no-quorum', nothing)).toEqual([])
-    expect(canSell(health({ task }), 'no-quorum', 0).evidence).toContain('Room is being made')
+    expect(canSell(health({ task }), 'no-quorum', 0).evidence).toContain('Space is being reclaimed')
   })
 
   it('is to make room in a store that is nearly full, before its pace is known', () => {
     const full = health({ space: { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 } })
     expect(toDo(full, 'selling', nothing)).toMatchObject([
-      { says: 'Only 2 % of the house’s storage is free', task: { task: 'make-room' } },
+      { says: 'Only 2% of the venue’s storage is free', task: { task: 'make-room' } },
     ])
     expect(toDo({ ...full, mayFail: { ...full.mayFail, nodes: 0 } }, 'selling', nothing)).toMatchObject([
       { page: 'maintenance' },
@@ -191,7 +191,7 @@ describe('what is to be done', () => {
     ])
     expect(howLongSpace(filling(160, 7))).toMatchObject({ value: '160 days', tone: 'warn' })
     expect(toDo(filling(160, 7, { endsWithDisk: true }), 'selling', nothing)[0]?.next).toMatch(
-      /disk is the limit/,
+      /disk is running out of space/,
     )
     expect(toDo(filling(200, 7), 'selling', nothing)).toEqual([])
     expect(toDo(filling(160, 0.1), 'selling', nothing)).toEqual([])
@@ -212,7 +212,7 @@ describe('what is to be done', () => {
   it('is one press where the till runs the nodes itself', () => {
     const nodes = [node('a'), silent('b'), silent('c')]
     expect(toDo(health({ nodes }), 'no-quorum', nothing)).toMatchObject([
-      { says: 'b and c do not answer', task: { task: 'start', node: 'b' } },
+      { says: 'b and c are unreachable', task: { task: 'start', node: 'b' } },
     ])
     expect(toDo(health({ nodes, runBy: 'others' }), 'no-quorum', nothing)[0]).not.toHaveProperty('task')
   })
@@ -241,7 +241,7 @@ describe('what is to be done', () => {
     expect(toDo(health(), 'full', nothing)).toMatchObject([{ is: 'full', task: { task: 'make-room' } }])
     const [first] = toDo(health({ mayMaintain: false }), 'full', nothing)
     expect(first).not.toHaveProperty('task')
-    expect(first?.next).toContain('Ask whoever runs the cluster')
+    expect(first?.next).toContain('Ask your cluster administrator')
   })
 
   it('is to start the tills that may have lost sales, and to decide about those that are missing', () => {
@@ -259,7 +259,7 @@ describe('what is to be done', () => {
     }
     const tills = [{ terminalId: 'T02', name: 'Foyer' }]
     expect(toDo(health(), 'selling', { sales: [sale], tills, conflicts: [], locks: [] })).toMatchObject([
-      { is: 'not-compared', says: 'Places sold at Foyer (T02) may look free', page: 'backups' },
+      { is: 'not-compared', says: 'Seats sold at Foyer (T02) may appear to be available', page: 'backups' },
       { is: 'missing', says: '1 sale is missing from the cluster', page: 'backups' },
     ])
   })

@@ -8,7 +8,7 @@ const ofNodes = { sells: fine, backup: fine, mayFail: { ...fine, tone: 'neutral'
 it.each([
   ['No spare', topologyOf('one', [leader])],
   ['No spare', topologyOf('one', [leader, onlyTill])],
-  ['A copy', topologyOf('copy', [leader, { role: 'copy' }])],
+  ['Standby', topologyOf('copy', [leader, { role: 'copy' }])],
   ['1 computer', topologyOf('three', [leader, follower, follower])],
   ['No spare left', topologyOf('three', [leader, follower, { isOn: false }])],
   ['1 node', topologyOf('others', [])],

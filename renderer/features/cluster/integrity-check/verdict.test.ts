@@ -10,7 +10,7 @@ it('is not that everything is in order while a till did not say what it shows', 
     'No problems found in the data, but 2 tills did not respond',
   )
   expect(verdictOf({ found: { money: 2 }, terminals: { ...terminals, silent } }).says).toBe(
-    '2 things are not in order',
+    '2 problems found',
   )
 })
 

@@ -17,11 +17,11 @@ const unusableInvitation: Record<RefusalData<'INVITATION_UNUSABLE'>['reason'], S
   },
   over: {
     what: 'This code has already been used or has expired.',
-    next: 'Create a new one on the other till, under Cluster → Tills.',
+    next: 'Create a new one on the other till, under Cluster → Tills and updates.',
   },
   revoked: {
     what: 'This till’s access was revoked.',
-    next: 'Ask an admin to create a new code on the other till, under Cluster → Tills.',
+    next: 'Ask an admin to create a new code on the other till, under Cluster → Tills and updates.',
   },
   stranger: {
     what: 'The computer that responded is not the one that created this code. No information was sent to it.',

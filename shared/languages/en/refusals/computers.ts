@@ -2,7 +2,10 @@ import type { ComputersReason, computersRefusals } from '../../../computers/refu
 import type { Sentence, Sentences } from '../../sentence'
 
 const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
-  'not-shared': { what: 'No other computer stores the data yet.', next: 'Invite one under Cluster → Tills.' },
+  'not-shared': {
+    what: 'No other computer stores the data yet.',
+    next: 'Invite one under Cluster → Tills and updates.',
+  },
   unknown: { what: 'This computer is no longer part of the venue’s system.', next: 'Choose another one.' },
   itself: { what: 'A computer cannot revoke its own access.', next: 'Do this on another computer.' },
   needed: {

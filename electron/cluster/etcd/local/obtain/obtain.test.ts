@@ -190,7 +190,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
       name: 'LocalClusterFailure',
       reason: 'etcd-missing',
       message: expect.stringMatching(
-        /^No usable etcd was found.* ETCD_BIN: .*could not be run\. .*The official release: .*\. Install etcd 3\.5\.30/,
+        /^No usable version of etcd was found.* ETCD_BIN: .*could not be run\. .*The official release: .*\. Install etcd 3\.5\.30/,
       ),
     })
   })

@@ -26,7 +26,7 @@ describe('of a sale that was not made', () => {
   it('all the cash that was handed over goes back', () => {
     expect(ofSale(sale)).toEqual({
       about: ['2 tickets', 'The Big Céilí'],
-      giveBack: ['Give back €30.00'],
+      giveBack: ['Return €30.00'],
       notes: [],
     })
   })
@@ -38,7 +38,7 @@ describe('of a sale that was not made', () => {
       { method: 'gift' as const, amountMinor: 5_00 },
     ]
     expect(ofSale({ ...sale, action: 'payment-begun', paid })).toMatchObject({
-      giveBack: ['Give back €10.00'],
+      giveBack: ['Return €10.00'],
       notes: ['The card was not charged.', 'Nothing was taken from the gift card.'],
     })
   })
@@ -65,19 +65,19 @@ describe('of a step on an order', () => {
 
   it('that was not carried out, what was paid for it goes back', () => {
     expect(ofStep(false, { action: 'exchange' })).toMatchObject({
-      giveBack: ['Give back €30.00'],
+      giveBack: ['Return €30.00'],
       notes: [again],
     })
   })
 
   it('that was carried out, the refund and the change are handed out', () => {
     const notes = ['Skip this if you have already handed it over.']
-    expect(ofStep(true, refund)).toMatchObject({ giveBack: ['Give back €14.00'], notes })
-    expect(ofStep(true, { action: 'exchange' })).toMatchObject({ giveBack: ['Give back €2.00'], notes })
+    expect(ofStep(true, refund)).toMatchObject({ giveBack: ['Return €14.00'], notes })
+    expect(ofStep(true, { action: 'exchange' })).toMatchObject({ giveBack: ['Return €2.00'], notes })
     expect(ofStep(true, { ...refund, back: [] })).toMatchObject({ giveBack: [], notes: [] })
     const toCard = [{ method: 'card' as const, amountMinor: 14_00 }]
     expect(ofStep(true, { ...refund, back: toCard })).toMatchObject({
-      giveBack: ['Give back €14.00 on the card terminal'],
+      giveBack: ['Refund €14.00 on the card terminal'],
     })
   })
 

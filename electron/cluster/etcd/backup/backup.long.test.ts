@@ -189,7 +189,7 @@ describe('restoring', () => {
     try {
       await expect(findRestoreTool({ path, version: '3.5.30', belowFloor: false })).rejects.toMatchObject({
         reason: 'no-tool',
-        message: expect.stringContaining(`etcd 3.5.30 next to ${path}`),
+        message: expect.stringContaining(`etcd 3.5.30 release to the same folder as ${path}`),
       })
     } finally {
       process.env.PATH = before

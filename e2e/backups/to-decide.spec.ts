@@ -37,7 +37,7 @@ function lossesBeside(order: Order, slotsFurther: number) {
   )
   const { lost, conflict } = keyspace
   const success = [
-    ...[sale, step].map(own => put(lost.key(own.terminalId, own.lostId), lost.encode(own))),
+    ...[sale, step].map(record => put(lost.key(record.terminalId, record.lostId), lost.encode(record))),
     put(
       conflict.key('one'),
       conflict.encode({

@@ -32,8 +32,8 @@ export async function measureMap(say: (line: string) => void): Promise<Figure[]>
       bySize.push(await measureSize(browser, seats, seats === manySeats, say))
     }
     const bytes = await bytesASeat(browser)
-    const many = bySize.find(own => own.seats === manySeats)
-    const manyParts = parts.find(own => own.seats === manySeats)
+    const many = bySize.find(result => result.seats === manySeats)
+    const manyParts = parts.find(part => part.seats === manySeats)
     const slope = (costs: readonly { seats: number; cost: number }[]) =>
       logLogSlope(costs.map(({ seats, cost }) => ({ size: seats, cost })))
     const ms = (what: string, goal: number, seen = Number.NaN): Figure => ({ what, goal, seen, unit: 'ms' })
@@ -159,7 +159,7 @@ async function openPage(browser: Browser, terminal: RecordedTerminal) {
       }
     }
     const look = () => {
-      const canvas = [...document.querySelectorAll('canvas')].some(own => own.style.visibility === 'visible')
+      const canvas = [...document.querySelectorAll('canvas')].some(canvas => canvas.style.visibility === 'visible')
       if (canvas && document.querySelector('[role="option"][id^="seat-"]')) performance.mark('sellable')
       else requestAnimationFrame(look)
     }
@@ -228,8 +228,8 @@ async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTer
 async function tracedClicks(browser: Browser, page: Page) {
   const places = await page.locator('[role="option"][id^="seat-"]').evaluateAll(options =>
     options
-      .filter(own => own.getAttribute('aria-disabled') === 'false')
-      .map(own => own.getBoundingClientRect())
+      .filter(option => option.getAttribute('aria-disabled') === 'false')
+      .map(option => option.getBoundingClientRect())
       .map(box => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 }))
       .filter(({ x, y }) => x > 300 && x < 880 && y > 170 && y < 560),
   )

@@ -181,8 +181,8 @@ function lineOf(
   want: { areaId: string; slot: number; ticketType: string; priceType: string },
 ): Basket['lines'][number] {
   const { event, ticketTypes } = inventory
-  const type = ticketTypes.find(own => own.type === want.ticketType)
-  const price = type?.prices.find(own => own.priceType === want.priceType)
+  const type = ticketTypes.find(ticketType => ticketType.type === want.ticketType)
+  const price = type?.prices.find(price => price.priceType === want.priceType)
   return {
     eventId,
     areaId: want.areaId,

@@ -30,7 +30,7 @@ export function measureRest(say: (line: string) => void): Promise<Figure[]> {
   return atCounter(async (_counter, pid) => {
     say(`resting for ${(settleMs + restMs) / 1_000} s`)
     await pause(settleMs)
-    const before = new Map(familyOf(pid).map(own => [own, costOf(own).processorMs]))
+    const before = new Map(familyOf(pid).map(processId => [processId, costOf(processId).processorMs]))
     await pause(restMs)
     const costs = familyOf(pid).map(costOf)
     const share = (cost: Cost) => ((cost.processorMs - (before.get(cost.pid) ?? 0)) / restMs) * 100
@@ -70,6 +70,6 @@ function costOf(pid: number): Cost {
     pid,
     part: parts.find(([, known]) => known.test(command))?.[0],
     mebibytes: Number(/^Pss:\s+(\d+)/m.exec(told(pid, 'smaps_rollup'))?.[1] ?? 0) / 1_024,
-    processorMs: ticks.reduce((sum, own) => sum + Number(own), 0) * tickMs,
+    processorMs: ticks.reduce((sum, tick) => sum + Number(tick), 0) * tickMs,
   }
 }

@@ -136,9 +136,9 @@ async function onTheMap(counter: CounterPage) {
 
 /** Chooses the next option. @returns false at the end of the list, unless `beginsAnew` wraps around */
 async function toNext(select: Locator, beginsAnew: boolean): Promise<boolean> {
-  const { chosen, count } = await select.evaluate((own: HTMLSelectElement) => {
-    own.blur()
-    return { chosen: own.selectedIndex, count: own.options.length }
+  const { chosen, count } = await select.evaluate((element: HTMLSelectElement) => {
+    element.blur()
+    return { chosen: element.selectedIndex, count: element.options.length }
   })
   if (chosen + 1 === count && !beginsAnew) return false
   await select.selectOption({ index: (chosen + 1) % count })

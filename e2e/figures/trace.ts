@@ -83,8 +83,8 @@ export async function traced(
 /** The busiest renderer main thread, which belongs to the only page. */
 function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number } {
   const mains = events.filter(event => event.name === 'thread_name' && event.args?.name === 'CrRendererMain')
-  const scripts = (own: TraceEvent) =>
-    events.filter(event => event.pid === own.pid && event.tid === own.tid && scriptNames.has(event.name))
+  const scripts = (task: TraceEvent) =>
+    events.filter(event => event.pid === task.pid && event.tid === task.tid && scriptNames.has(event.name))
       .length
   const [busiest] = mains.sort((a, b) => scripts(b) - scripts(a))
   if (!busiest) throw new Error('the trace has no page in it')

@@ -53,7 +53,7 @@ function keepsWords({ before, now, presses, promised }: Judged): string | undefi
     const end = text.slice(-3)
     const fields = now.glance.fields.filter(
       ({ label, value }) =>
-        value.endsWith(end) && !before.glance.fields.some(own => own.label === label && own.value === value),
+        value.endsWith(end) && !before.glance.fields.some(field => field.label === label && field.value === value),
     )
     const stray = fields.find(({ label }) => promised?.field && label !== promised.field.label) ?? fields[1]
     if (stray) return `“${text}” was typed, and “${stray.value}” stands in “${stray.label}”`
@@ -91,7 +91,7 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
   const changes = payments.map(({ tenderedMinor = 0, amountMinor }) =>
     Math.max(0, tenderedMinor - amountMinor),
   )
-  const changeMinor = changes.reduce((all, own) => all + own, 0)
+  const changeMinor = changes.reduce((all, change) => all + change, 0)
   const true_ = [totalMinor, changeMinor, totalMinor + changeMinor]
   const sums = [...told.matchAll(/€([\d,]+(?:\.\d\d)?)/g)].map(
     ([, sum = '']) => Number(sum.replace(',', '')) * 100,

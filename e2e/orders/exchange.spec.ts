@@ -262,7 +262,7 @@ test(
     await expect(new ExchangePage(counter).done(1)).toContainText(/Change due.*€8\.00/)
     const order = await storedOrder(till, number)
     if (order.status === 'abandoned') throw new Error('not sold')
-    expect(order.payments.filter(own => own.status === 'captured')).toMatchObject(
+    expect(order.payments.filter(payment => payment.status === 'captured')).toMatchObject(
       [18_00, 5_00, 1_00, 2_00].map(amountMinor => ({ method: 'cash', amountMinor })),
     )
   },
@@ -352,7 +352,7 @@ test('the exchange of a ticket of years ago begins at the performance that is be
   const edit = await editEvent(till, counter.page)
   try {
     await counter.openEvent('Night Freight')
-    await edit.event(own => ({ ...own, start: '2021-03-03T19:30:00.000Z' }))
+    await edit.event(event => ({ ...event, start: '2021-03-03T19:30:00.000Z' }))
     await beginExchange(counter, number, 'Night Freight')
   } finally {
     await edit.back()

@@ -101,7 +101,7 @@ test(
     const orders = page.getByRole('region', { name: 'Which orders were made?' })
     await expect(orders).toBeVisible()
     expect(page.url()).toMatch(/orders\?from=(.+)&until=\1$/)
-    expect(await orders.evaluate(own => own.scrollWidth - own.clientWidth)).toBe(0)
+    expect(await orders.evaluate(element => element.scrollWidth - element.clientWidth)).toBe(0)
 
     await page.keyboard.press('Control+k')
     await page.keyboard.type('how do people pay')

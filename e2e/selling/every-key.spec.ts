@@ -88,13 +88,13 @@ const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk
     await expect(counter.basket.getByText(/· Zone B$/)).toHaveCount(2)
     const first = await counter.seatsHeld()
     await press('Alt+b')
-    await expect.poll(async () => (await counter.seatsHeld()).filter(own => first.includes(own))).toEqual([])
+    await expect.poll(async () => (await counter.seatsHeld()).filter(seat => first.includes(seat))).toEqual([])
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
   async bestBefore({ counter, press }) {
     const second = await counter.seatsHeld()
     await press('Shift+ArrowLeft')
-    await expect.poll(async () => (await counter.seatsHeld()).filter(own => second.includes(own))).toEqual([])
+    await expect.poll(async () => (await counter.seatsHeld()).filter(seat => second.includes(seat))).toEqual([])
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
   async zoom({ counter, press }) {

@@ -250,7 +250,7 @@ test(
     await counter.openEvent('The Salt Road')
     const { page } = counter
     const edited = await editEvent(till, page)
-    await edited.event(own => ({ ...own, start: new Date(tillsNow() - 25 * 60_000).toISOString() }))
+    await edited.event(event => ({ ...event, start: new Date(tillsNow() - 25 * 60_000).toISOString() }))
     const line = page.getByRole('status').filter({ hasText: 'Started at' })
     await expect(line).toContainText('min ago')
     // The usual key still sells after the event has begun.

@@ -114,7 +114,7 @@ test('by keyboard alone: walk, zoom, take one, take all up to another', async ({
   const map = counter.page.getByRole('listbox', { name: /Balcony/ })
   await map.focus()
   const current = () =>
-    map.evaluate(own => document.getElementById(own.getAttribute('aria-activedescendant') ?? '')?.ariaLabel)
+    map.evaluate(element => document.getElementById(element.getAttribute('aria-activedescendant') ?? '')?.ariaLabel)
   await counter.page.keyboard.press('Home')
   await counter.page.keyboard.press('ArrowRight')
   expect(await current()).toContain('Balcony, row S, seat 2')

@@ -18,9 +18,9 @@ async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   const box = await tender.boundingBox()
   expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(size?.height ?? 0)
   expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(size?.width ?? 0)
-  const { hidden, small } = await tender.evaluate(own => ({
-    hidden: own.scrollHeight - own.clientHeight,
-    small: [...own.querySelectorAll('button:not([disabled])')]
+  const { hidden, small } = await tender.evaluate(element => ({
+    hidden: element.scrollHeight - element.clientHeight,
+    small: [...element.querySelectorAll('button:not([disabled])')]
       .filter(button => button.checkVisibility() && button.getBoundingClientRect().height < 44)
       .map(button => button.textContent),
   }))

@@ -31,7 +31,7 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
   const { rows } = await terminal.orders.find({ of: { by: 'event', eventId } })
   const { orderId, lines } = await terminal.orders.get({
-    orderId: rows.find(own => own.status === 'sold' && own.returnedMinor === 0)?.orderId ?? '',
+    orderId: rows.find(row => row.status === 'sold' && row.returnedMinor === 0)?.orderId ?? '',
   })
   const places = lines.slice(0, 1).map(({ areaId, slot }) => ({ eventId, areaId, slot }))
   await terminal.orders.refund({ orderId, operationId: newId(), places, amountMinor: 0 })

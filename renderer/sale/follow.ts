@@ -93,7 +93,7 @@ function followLastSale({ useTill, useExchange, undoing }: Till, orders: Orders)
   }
   const notePaidBack = ({ refunds }: Order) => {
     const { done } = useExchange.getState()
-    if (done && refunds.some(own => own.operationId === done.dueIn && own.status === 'paid'))
+    if (done && refunds.some(refund => refund.operationId === done.dueIn && refund.status === 'paid'))
       useExchange.setState({ done: { ...done, dueIn: undefined, isPaidBack: true } })
   }
   const waitsForCard = (undo: Undo | undefined) =>

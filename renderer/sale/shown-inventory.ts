@@ -25,13 +25,13 @@ export const shownInventory: Pick<
     const inventory = currentInventory()
     return inventory ? nearestSeats(inventory, gone) : []
   },
-  areFewLeft: picks => picks.some(own => areFewLeft(placesFor(own), pickedCount(picks))),
-  async elsewhere(wanted, own) {
+  areFewLeft: picks => picks.some(pick => areFewLeft(placesFor(pick), pickedCount(picks))),
+  async elsewhere(wanted, ownPlaces) {
     const inventory = currentInventory()
     const request = requestOf(wanted)
     if (!inventory || request?.eventId !== inventory.event.eventId) return []
     const { elsewhere } = await import('./rules/elsewhere')
-    return elsewhere({ inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) }, request, own)
+    return elsewhere({ inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) }, request, ownPlaces)
   },
 }
 
@@ -39,7 +39,7 @@ export const shownInventory: Pick<
 function placesFor({ eventId, ticketType }: Picked): { capacity: number; left: number } {
   const state = useInventory.getState()
   const inventory = state.status === 'shown' && state.eventId === eventId ? state.inventory : undefined
-  const type = inventory?.ticketTypes.find(own => own.type === ticketType)
+  const type = inventory?.ticketTypes.find(candidate => candidate.type === ticketType)
   const places = type && placesOf(type, inventory?.areas ?? [])
   return places ?? useEvents.getState().byId.get(eventId) ?? { capacity: 0, left: 0 }
 }

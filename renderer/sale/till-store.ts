@@ -171,9 +171,9 @@ export function saleIds(till: TillStore): { basketId: string; orderId: string } 
 
 /** The requests in `asked` that are unanswered, or that the basket's feed does not show yet. */
 export function stillAsked(asked: readonly Asked[], lines: readonly TicketLine[]): Asked[] {
-  return asked.filter(own => {
-    const held = lines.some(line => isSamePlace(line, own))
-    return !own.answered || (own.doing === 'hold' ? !held : held)
+  return asked.filter(request => {
+    const held = lines.some(line => isSamePlace(line, request))
+    return !request.answered || (request.doing === 'hold' ? !held : held)
   })
 }
 

@@ -18,7 +18,7 @@ const area = (...args: Parameters<typeof hallSection>) => ({
 
 describe('labelsOf', () => {
   it('names a row at both of its ends', () => {
-    const rows = labels([area({ sectionId: 'x', rows: [4], at: [0, 0] })]).filter(own => own.kind === 'row')
+    const rows = labels([area({ sectionId: 'x', rows: [4], at: [0, 0] })]).filter(label => label.kind === 'row')
     expect(rows).toMatchObject([
       { kind: 'row', text: 'A', x: expect.closeTo(-1.2), y: 0 },
       { kind: 'row', text: 'A', x: expect.closeTo(4.2), y: 0 },
@@ -28,13 +28,13 @@ describe('labelsOf', () => {
   it('lets two sections share the letter in the aisle between them', () => {
     const left = area({ sectionId: 'l', rows: [4], at: [0, 0] })
     const right = area({ sectionId: 'r', rows: [4], at: [5.4, 0] })
-    const rows = labels([left, right]).filter(own => own.kind === 'row')
-    expect(rows.map(own => Math.round(own.x))).toEqual([-1, 4, 10])
+    const rows = labels([left, right]).filter(label => label.kind === 'row')
+    expect(rows.map(row => Math.round(row.x))).toEqual([-1, 4, 10])
   })
 
   it('keeps a name off the first row where the venue is shown small', () => {
     const plan = planOf([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })], [])
-    const name = labelsOf(plan, gridIndexOf(plan), 5).find(own => own.kind === 'section')
+    const name = labelsOf(plan, gridIndexOf(plan), 5).find(label => label.kind === 'section')
     const [halfOfText, halfOfSeat] = [6, 2.5]
     expect(-(name?.y ?? 0) * 5).toBeGreaterThan(halfOfText + halfOfSeat)
   })
@@ -53,7 +53,7 @@ describe('labelsOf', () => {
   })
 
   it('writes a section’s name above its first row, and leaves it out where nothing is free', () => {
-    const name = (own: PlanLabel) => own.kind === 'section'
+    const name = (label: PlanLabel) => label.kind === 'section'
     const free = labels([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })])
     expect(free.filter(name)).toMatchObject([{ kind: 'section', text: 'x', x: 4, y: -1.5 }])
     const wide = {

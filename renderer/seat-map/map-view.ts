@@ -126,7 +126,7 @@ export function createMapView(first: MapFrame): MapView {
   }
 }
 
-function added<T>(to: Set<T>, own: T): () => void {
-  to.add(own)
-  return () => void to.delete(own)
+function added<T>(to: Set<T>, item: T): () => void {
+  to.add(item)
+  return () => void to.delete(item)
 }

@@ -37,7 +37,7 @@ export function sectionNames(
       .flatMap(fromPitch =>
         namesOf(area).flatMap(text => spots(plan, row, { kind: 'section', text, of, fromPitch })),
       )
-      .find(own => isClear(plan, grid, labelBox(plan, own), inTheWay))
+      .find(label => isClear(plan, grid, labelBox(plan, label), inTheWay))
     if (!spot) continue
     labels.push(spot)
     taken.push(labelBox(plan, spot))
@@ -58,7 +58,7 @@ function lettersBeside(plan: Plan, row: PlanRow, letters: readonly PlanLabel[]):
   const heights = ends(row).map(index => plan.y[index] ?? 0)
   const reach = 5 * plan.pitch
   const [top, bottom] = [Math.min(...heights) - reach, Math.max(...heights) + reach]
-  return letters.filter(({ y }) => y > top && y < bottom).map(own => labelBox(plan, own))
+  return letters.filter(({ y }) => y > top && y < bottom).map(letter => labelBox(plan, letter))
 }
 
 /** The row of each section that is nearest to the top of the plan, by area index. */
@@ -112,7 +112,7 @@ function isClear(plan: Plan, grid: GridIndex, box: Box, taken: readonly Box[]): 
   return (
     isFree &&
     taken.every(
-      own => own.right < box.left || own.left > box.right || own.bottom < box.top || own.top > box.bottom,
+      other => other.right < box.left || other.left > box.right || other.bottom < box.top || other.top > box.bottom,
     )
   )
 }

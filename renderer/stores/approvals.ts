@@ -35,7 +35,7 @@ export function useSupervisor(step: StepName, given?: Given) {
     username: '',
     pin: '',
   })
-  const stepAlone = stepsAlone.find(own => own === step)
+  const stepAlone = stepsAlone.find(candidate => candidate === step)
   const mayBeAlone = useDrawers(venue => venue?.rules.goesOnAlone === true) && stepAlone !== undefined
   const usual = approvers?.find(({ username }) => username === last) ?? approvers?.[0]
   const by = {

@@ -23,7 +23,7 @@ useCardRefunds.subscribe(({ refunds }) => memory?.setItem(storageName, JSON.stri
 /** Adds a reminder, or gives one its new sum. */
 export function remindOf(refund: RefundByHand & Pick<CardRefund, 'isFromBefore'>): void {
   useCardRefunds.setState(({ refunds }) => ({
-    refunds: [...refunds.filter(own => own.only !== refund.only), { ...refund, operationId: newId() }],
+    refunds: [...refunds.filter(other => other.only !== refund.only), { ...refund, operationId: newId() }],
   }))
 }
 
@@ -33,4 +33,4 @@ export function noteCardRefund(order: Order, only: string): void {
 }
 
 export const forgetCardRefund = (only: string): void =>
-  useCardRefunds.setState(({ refunds }) => ({ refunds: refunds.filter(own => own.only !== only) }))
+  useCardRefunds.setState(({ refunds }) => ({ refunds: refunds.filter(refund => refund.only !== only) }))

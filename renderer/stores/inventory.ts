@@ -101,7 +101,7 @@ function takeIn() {
   if (!last) return
   useInventory.setState(state => {
     if (state.status !== 'shown') throw new Error('A house changed before it was there')
-    const change = changesTogether(taken.map(own => own.change))
+    const change = changesTogether(taken.map(message => message.change))
     return { ...state, inventory: withInventoryChange(state.inventory, change), revision: last.revision }
   }, true)
 }

@@ -36,7 +36,7 @@ export function ApprovalFields(props: {
   const onKeyDown = (event: KeyboardEvent) => {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     if (by !== 0) event.preventDefault()
-    const next = by !== 0 && options[options.findIndex(own => own.value === value.username) + by]
+    const next = by !== 0 && options[options.findIndex(option => option.value === value.username) + by]
     if (next) choose(next.value)
   }
   const isAlone = value.username === nobody

@@ -59,7 +59,7 @@ function onKeyDown(event: KeyboardEvent): boolean {
   if (isPaletteOpen()) return false
   const name = chordOf(event)
   const focused = document.activeElement
-  const part = parts.findLast(own => entryFor(own.keys, event) && isHeardBy(own, name, focused))
+  const part = parts.findLast(part => entryFor(part.keys, event) && isHeardBy(part, name, focused))
   if (!part) return false
   if (event.repeat) return true
   if (part.isQuestion) answersQuestion()

@@ -54,7 +54,7 @@ export function leftOpenIn(
     ...skippedMovements.map(({ from, to }) => text.skippedMovements(from, to)),
     ...(lostTills.length > 0 ? [text.lostTills(lostTills)] : []),
     ...(skippedPapers.length > 0 ? [text.skippedPapers(skippedPapers)] : []),
-    ...strayCash.map(own => text.strayCash(own.shift, money(own.amountMinor, own.currency))),
+    ...strayCash.map(cash => text.strayCash(cash.shift, money(cash.amountMinor, cash.currency))),
   ]
 }
 

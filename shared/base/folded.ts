@@ -77,7 +77,7 @@ export function searchText(
     '',
     ...wordsOnwards(name),
     ...handles.map(joined),
-    ...[phone, ...morePhones].map(own => (own ? `#${own.replace(/\D/g, '')}` : '')),
+    ...[phone, ...morePhones].map(number => (number ? `#${number.replace(/\D/g, '')}` : '')),
   ].join(' ')
 }
 

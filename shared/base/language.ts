@@ -11,4 +11,4 @@ export const language = z.enum(languages)
 
 /** Our language for a tag such as `de-AT`; undefined for others, also those of a later release. */
 export const knownLanguage = (tag: string | null | undefined): Language | undefined =>
-  languages.find(own => own === tag?.split('-')[0])
+  languages.find(language => language === tag?.split('-')[0])

@@ -34,6 +34,6 @@ export function soundsLike(typed: string, name: string): boolean {
   return wordsOf(typed).every(
     word =>
       /^\p{L}[\p{L} ]{2,}$/u.test(word) &&
-      words.some(own => soundOf(own) === soundOf(word) || isOneLetterOff(word, own)),
+      words.some(candidate => soundOf(candidate) === soundOf(word) || isOneLetterOff(word, candidate)),
   )
 }

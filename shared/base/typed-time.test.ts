@@ -71,14 +71,14 @@ it('reads a time with a dot as a time on the same day', () => {
 
 it('reads 19.10 as a time only where the day is known or named', () => {
   const typed = ['19.10', '19.10.', 'sat 19.10', '26.12', '19.10.2027']
-  expect(typed.map(own => withClockTime(own, true))).toEqual([
+  expect(typed.map(text => withClockTime(text, true))).toEqual([
     '19:10',
     '19.10.',
     'sat 19:10',
     '26.12',
     '19.10.2027',
   ])
-  expect(['19.10', 'sat 19.10'].map(own => withClockTime(own, false))).toEqual(['19.10', 'sat 19:10'])
+  expect(['19.10', 'sat 19.10'].map(text => withClockTime(text, false))).toEqual(['19.10', 'sat 19:10'])
 })
 
 it.each([

@@ -27,7 +27,7 @@ export const languageFor = (use: 'books' | 'tickets', venue: VenueLanguages = al
 /** Makes a function that gives the venue's word for a name in a language, or else the name. Letter case does not matter. */
 export function namesIn(language: Language, names: readonly OwnName[]): (name: string) => string {
   const words = new Map(
-    names.filter(own => own.language === language).map(own => [own.name.toLowerCase(), own.text]),
+    names.filter(name => name.language === language).map(name => [name.name.toLowerCase(), name.text]),
   )
   return stored => words.get(stored.toLowerCase()) ?? stored
 }

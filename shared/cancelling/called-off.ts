@@ -19,14 +19,14 @@ export const isCalledOff = (order: Order, { operationId, postponedEventId }: Ref
 
 /** Whether the cancellation of this performance took tickets from the order. */
 export const lostToCancellation = (order: Order, eventId: string): boolean =>
-  order.cancelled?.some(own => own.eventId === eventId) ||
+  order.cancelled?.some(cancellation => cancellation.eventId === eventId) ||
   order.refunds.some(
-    own => isCancellingStep(order, own.operationId) && own.lines.some(line => line.eventId === eventId),
+    refund => isCancellingStep(order, refund.operationId) && refund.lines.some(line => line.eventId === eventId),
   )
 
 /** The money that is still due because a performance was called off. */
 export const dueCalledOff = (order: Order): Refund[] =>
-  order.refunds.filter(own => own.status === 'due' && isCalledOff(order, own))
+  order.refunds.filter(refund => refund.status === 'due' && isCalledOff(order, refund))
 
 /** Whether the order is a blank whose money is all due back, and none has left. A void can then still correct its typing. */
 export const isManualTicketDueBack = (order: Order): boolean =>
@@ -34,7 +34,7 @@ export const isManualTicketDueBack = (order: Order): boolean =>
 
 /** Whether such money is due to this card. Booking the payment as cash would let it leave the drawer. */
 export const isDueToCard = (order: Order, payment: Payment): boolean =>
-  payment.method === 'card' && dueFor(order, payment).some(own => isCalledOff(order, own))
+  payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
 /** What goes back for these tickets when the venue calls their performance off: their price and their fees. */
 export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>
@@ -52,7 +52,7 @@ export const isManualTicketInUse = (order: Order): boolean =>
   hasValidTickets(order) &&
   (isDoubleSaleAt(order, order.blankOf) ||
     keptLines(order).some(({ eventId }) => eventId === order.blankOf) ||
-    order.refunds.some(own => isCalledOff(order, own)))
+    order.refunds.some(refund => isCalledOff(order, refund)))
 
 /** The ticket that a blank without a place was sold as. Any other order has none. */
 export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
@@ -76,11 +76,11 @@ export interface Loss {
 /** The tickets for a performance that this step took from the order. */
 export function linesLost(order: Order, eventId: string, operationId: string): TicketLine[] {
   const returned = order.refunds
-    .filter(own => own.operationId === operationId)
-    .flatMap(own => own.lines)
+    .filter(refund => refund.operationId === operationId)
+    .flatMap(refund => refund.lines)
     .flatMap(place => order.lines.findLast(line => isSamePlace(line, place)) ?? [])
   const others =
-    order.cancelled?.find(own => own.operationId === operationId)?.lines ??
+    order.cancelled?.find(cancellation => cancellation.operationId === operationId)?.lines ??
     [...order.lines, ...unplaced(order)].filter(line => line.eventId === eventId)
   return returned.length > 0 ? returned : others
 }
@@ -89,19 +89,19 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[]
   if (order.blank !== undefined && order.status === 'void') return []
   const cancelledIn = cancellation && cancellingStep(cancellation, order.orderId)
   return order.operations.flatMap(operationId => {
-    const refunds = order.refunds.filter(own => own.operationId === operationId)
+    const refunds = order.refunds.filter(refund => refund.operationId === operationId)
     if (operationId !== cancelledIn && refunds[0]?.postponedEventId !== eventId) return []
-    const rebookedIn = order.rebooked?.findLast(own => own.lostIn === operationId)?.orderId
+    const rebookedIn = order.rebooked?.findLast(rebooking => rebooking.lostIn === operationId)?.orderId
     return { operationId, lines: linesLost(order, eventId, operationId), refunds, rebookedIn }
   })
 }
 
 /** Whether the tickets were paid, and their money is still in the venue, so that it can pay for another date. */
 export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
-  refunds.some(own => own.lines.length > 0 || unplaced(order).length > 0) &&
+  refunds.some(refund => refund.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(
-    own =>
-      (own.status === 'due' && own.method !== 'agency') || own.method === 'gift' || own.amountMinor === 0,
+    refund =>
+      (refund.status === 'due' && refund.method !== 'agency') || refund.method === 'gift' || refund.amountMinor === 0,
   )
 
 /**
@@ -119,7 +119,7 @@ export const forOldDate = (order: Order, { eventId, start, postponement }: Event
 export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine[] {
   const isOpen = !event.cancellation && nowMs < Date.parse(event.doors ?? event.start)
   const isCardAsCash = order.payments.some(
-    own => own.method === 'cash' && own.corrected?.[0]?.method === 'card',
+    payment => payment.method === 'cash' && payment.corrected?.[0]?.method === 'card',
   )
   if (order.status !== 'sold' || isCardAsCash) return []
   if (isDoubleSaleAt(order, event.eventId))

@@ -20,11 +20,11 @@ export function refundByHandOf(order: Order, only: string): RefundByHand | undef
   const { orderId, number, currency, payments, refunds } = order
   const due =
     only === orderId
-      ? payments.filter(own => own.status === 'refund-due')
+      ? payments.filter(payment => payment.status === 'refund-due')
       : refunds
-          .filter(own => own.operationId === only && own.method === 'card' && own.status === 'due')
+          .filter(refund => refund.operationId === only && refund.method === 'card' && refund.status === 'due')
           // The guest of a performance that was called off may still choose a gift card or another date.
-          .filter(own => !isCalledOff(order, own))
+          .filter(refund => !isCalledOff(order, refund))
   const amountMinor = amountOf(due)
   return amountMinor > 0 ? { orderId, number, only, amountMinor, currency } : undefined
 }

@@ -19,7 +19,7 @@ export const donatedMinor = (order: Pick<Order, 'status' | 'goods' | 'refunds'>)
   goodsMinor(keptGoods(order).filter(({ kind }) => kind === 'donation')) + leftAsDonationMinor(order)
 
 export const leftAsDonationMinor = ({ refunds }: Pick<Order, 'refunds'>): number =>
-  sum(refunds.map(own => (own.method === 'donation' ? own.amountMinor : 0)))
+  sum(refunds.map(refund => (refund.method === 'donation' ? refund.amountMinor : 0)))
 
 /** Whether an order has a gift card whose paper the till prints. */
 export const hasPrintedGift = (order: Pick<Order, 'status' | 'goods'>): boolean =>

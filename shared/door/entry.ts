@@ -97,8 +97,8 @@ export interface Exception {
 }
 
 export const exceptionsIn = (passages: readonly Passage[]): Exception[] =>
-  passages.flatMap((own, at) => {
+  passages.flatMap((passage, at) => {
     const before = passages[at - 1]?.way === 'in' ? passages[at - 1] : undefined
-    const why = own.found ?? (before ? 'already-in' : own.despite)
-    return own.way === 'in' && why && why !== 'ask' ? [{ passage: own, why, before }] : []
+    const why = passage.found ?? (before ? 'already-in' : passage.despite)
+    return passage.way === 'in' && why && why !== 'ask' ? [{ passage: passage, why, before }] : []
   })

@@ -82,11 +82,11 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     ...(!stateOf(order).isRevenue && { wasNeverPaid: true }),
     steps: order.operations.length,
     tickets,
-    soldFor: [...new Map(order.lines.map(own => [own.eventId, own])).values()].map(own => ({
-      eventId: own.eventId,
-      name: own.eventName,
-      start: own.eventStart,
-      ...(lostToCancellation(order, own.eventId) && { isCancelled: true }),
+    soldFor: [...new Map(order.lines.map(line => [line.eventId, line])).values()].map(line => ({
+      eventId: line.eventId,
+      name: line.eventName,
+      start: line.eventStart,
+      ...(lostToCancellation(order, line.eventId) && { isCancelled: true }),
     })),
     ...(order.elsewhere && {
       oldNumber: order.elsewhere.number,
@@ -148,7 +148,7 @@ function listedTicket(
     return paper.is !== 'valid' || paper.line === line
   }
   const old = order.elsewhere?.tickets.find(
-    own => !own.isCancelled && own.eventId === eventId && placeId(own) === ticketId,
+    ticket => !ticket.isCancelled && ticket.eventId === eventId && placeId(ticket) === ticketId,
   )
   const papers = (earlier.length > 0 ? [line, ...earlier].filter(isOwn) : [line]).map(placeId)
   return {
@@ -181,7 +181,7 @@ export function ticketOn(
 ): { ticket?: ListedTicket | undefined; flaw: ListedTicket['gone'] | 'unlisted' } {
   const place = placeId(paper)
   const those =
-    order?.tickets.filter(own => own.eventId === paper.eventId && own.papers.includes(place)) ?? []
+    order?.tickets.filter(ticket => ticket.eventId === paper.eventId && ticket.papers.includes(place)) ?? []
   const printed = those.filter(({ issue }) => issue === paper.issue)
   const same = printed.find(({ gone }) => !gone) ?? printed[0]
   if (same) return { ticket: same, flaw: same.gone }

@@ -48,7 +48,7 @@ export function causesOf(
   if (differenceMinor === 0) return []
   const unbooked = givenUp.flatMap(({ orderId, number: orderNumber, settled, ...sale }) => {
     const amountMinor = amountOf(
-      settled?.left?.money.filter(own => own.method === 'cash' && own.shift === shift) ?? [],
+      settled?.left?.money.filter(payment => payment.method === 'cash' && payment.shift === shift) ?? [],
     )
     return sale.currency === currency && amountMinor !== 0
       ? { is: 'given-up' as const, orderId, orderNumber, amountMinor }
@@ -73,10 +73,10 @@ export function causesOf(
   return [
     ...unbooked,
     ...loose
-      .filter(own => own.currency === currency && own.amountMinor * differenceMinor > 0)
-      .map((own): Cause => ({ is: 'outside-shift', ...own })),
+      .filter(cash => cash.currency === currency && cash.amountMinor * differenceMinor > 0)
+      .map((cash): Cause => ({ is: 'outside-shift', ...cash })),
     ...movements
-      .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
+      .filter(movement => movement.currency === currency && movedInto(shift, movement) === -differenceMinor)
       .map(
         ({ number, reason, reverses }): Cause => ({
           is: reverses ? 'reversal' : 'movement',
@@ -94,7 +94,7 @@ export function causesOf(
 
 /** What the shift has come to owe the customer of an order, and has not paid back. */
 const heldFor = (orderId: string, posted: readonly Posted[]) =>
-  sum(posted.map(own => (own.orderId === orderId ? own.posting.heldMinor : 0)))
+  sum(posted.map(entry => (entry.orderId === orderId ? entry.posting.heldMinor : 0)))
 
 const likely: Record<string, 'cash-sale' | 'card-sale' | 'refund'> = {
   'short cash in': 'cash-sale',

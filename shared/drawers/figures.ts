@@ -32,25 +32,25 @@ export const tallied = ['count', 'amountMinor'] as const
 /** The sum of figures in one currency. Their order does not matter. */
 export function totalOf(all: readonly Partial<Figures>[]): Figures {
   const total = (field: `${'fees' | 'discounts' | 'rounding' | 'held'}Minor` | 'vouchers' | 'reprints') =>
-    sum(all.map(own => own[field] ?? 0))
+    sum(all.map(figures => figures[field] ?? 0))
   return {
     money: merged(
-      all.flatMap(own => own.money ?? []),
+      all.flatMap(figures => figures.money ?? []),
       tallied,
       ({ method, way }) => `${way} ${method}`,
     ),
     tickets: merged(
-      all.flatMap(own => own.tickets ?? []),
+      all.flatMap(figures => figures.tickets ?? []),
       tallied,
       row => `${row.eventId} ${row.priceType} ${row.way} ${row.isFree} ${row.isAdvance} ${row.isOfSeason}`,
     ),
     goods: merged(
-      all.flatMap(own => own.goods ?? []),
+      all.flatMap(figures => figures.goods ?? []),
       tallied,
       ({ kind, articleId, way, isLeft }) => `${kind} ${articleId} ${way} ${isLeft}`,
     ),
     taxes: merged(
-      all.flatMap(own => own.taxes ?? []),
+      all.flatMap(figures => figures.taxes ?? []),
       ['grossMinor', 'taxMinor'],
       ({ basisPoints }) => String(basisPoints).padStart(5, '0'),
     ),

@@ -25,14 +25,14 @@ export const noNumbers: LastNumbers = { lastShift: 0, lastMovement: 0, lastZ: 0 
 /** The highest number of each series. */
 export function highest(...all: readonly LastNumbers[]): LastNumbers {
   const of = (number: (own: LastNumbers) => number | undefined) =>
-    Math.max(0, ...all.map(own => number(own) ?? 0))
-  const supplemented = all.flatMap(own => Object.keys(own.lastSupplements ?? {}))
+    Math.max(0, ...all.map(numbers => number(numbers) ?? 0))
+  const supplemented = all.flatMap(numbers => Object.keys(numbers.lastSupplements ?? {}))
   return {
-    lastShift: of(own => own.lastShift),
-    lastMovement: of(own => own.lastMovement),
-    lastZ: of(own => own.lastZ),
-    lastSettlement: of(own => own.lastSettlement),
-    lastSupplements: Object.fromEntries(supplemented.map(n => [n, of(own => own.lastSupplements?.[n])])),
+    lastShift: of(numbers => numbers.lastShift),
+    lastMovement: of(numbers => numbers.lastMovement),
+    lastZ: of(numbers => numbers.lastZ),
+    lastSettlement: of(numbers => numbers.lastSettlement),
+    lastSupplements: Object.fromEntries(supplemented.map(n => [n, of(numbers => numbers.lastSupplements?.[n])])),
   }
 }
 

@@ -32,9 +32,9 @@ function moneyIn(order: Order | undefined): Map<string, Money> {
     return [`${way} ${id}`, { method: of.method, way, count: 1, ...amounts }]
   }
   return new Map([
-    ...payments.filter(isTaken).map(own => row(own.paymentId, own, 'in')),
-    ...payments.filter(({ status }) => status === 'refunded').map(own => row(own.paymentId, own, 'out')),
-    ...refunds.filter(isPaid).map(own => row(`refund ${own.refundId}`, own, 'out')),
+    ...payments.filter(isTaken).map(payment => row(payment.paymentId, payment, 'in')),
+    ...payments.filter(({ status }) => status === 'refunded').map(payment => row(payment.paymentId, payment, 'out')),
+    ...refunds.filter(isPaid).map(refund => row(`refund ${refund.refundId}`, refund, 'out')),
   ])
 }
 
@@ -45,7 +45,7 @@ function moneyMoved({ before, after }: OrderChange): Money[] {
     if (!was) return now.amountMinor === 0 && now.roundingMinor === 0 ? [] : [now]
     if (was.method === now.method) return []
     const undone = { count: -1, amountMinor: 0 - was.amountMinor, roundingMinor: 0 - was.roundingMinor }
-    return [{ ...was, ...undone }, now].map(own => ({ ...own, way: 'corrected' }))
+    return [{ ...was, ...undone }, now].map(entry => ({ ...entry, way: 'corrected' }))
   })
 }
 
@@ -63,7 +63,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
   const moved = moneyMoved(change)
   // A refund that the guest leaves to the venue moves no money.
   const money = moved.filter(({ method }) => method !== 'donation')
-  const donated = moved.filter(own => !money.includes(own))
+  const donated = moved.filter(entry => !money.includes(entry))
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
   const figures = totalOf([
     {
@@ -71,12 +71,12 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
       tickets: flows
         .filter(({ quantity, worth }) => quantity !== 0 || worth.paidMinor !== 0)
         .map(flow => ticketRow(flow, isAdvance)),
-      goods: donated.map(own => ({
+      goods: donated.map(donation => ({
         kind: 'donation',
         isLeft: true,
         way: 'sold',
         count: 1,
-        amountMinor: 0 - own.amountMinor,
+        amountMinor: 0 - donation.amountMinor,
       })),
       taxes: taxRows(flows, after),
       feesMinor: ofFlows('feeMinor'),
@@ -127,12 +127,12 @@ const ticketRow = (
 /** The order with `shift` on each payment and refund whose money this step moves. */
 export function withMoneyMarked({ before, after }: OrderChange, shift: ShiftMark): Order {
   const known = moneyIn(before)
-  const isNew = (own: Payment) => isTaken(own) && known.get(`in ${own.paymentId}`)?.method !== own.method
+  const isNew = (payment: Payment) => isTaken(payment) && known.get(`in ${payment.paymentId}`)?.method !== payment.method
   return {
     ...after,
-    payments: after.payments.map(own => (isNew(own) ? { ...own, shift } : own)),
-    refunds: after.refunds.map(own =>
-      isPaid(own) && !known.has(`out refund ${own.refundId}`) ? { ...own, shift } : own,
+    payments: after.payments.map(payment => (isNew(payment) ? { ...payment, shift } : payment)),
+    refunds: after.refunds.map(refund =>
+      isPaid(refund) && !known.has(`out refund ${refund.refundId}`) ? { ...refund, shift } : refund,
     ),
   }
 }
@@ -143,7 +143,7 @@ const waitingCash = (order?: Order) =>
 /** Whether a step moves cash, or takes cash that waits beside a card. */
 export const handlesCash = (change: OrderChange): boolean =>
   waitingCash(change.after) > waitingCash(change.before) ||
-  moneyMoved(change).some(own => own.method === 'cash')
+  moneyMoved(change).some(entry => entry.method === 'cash')
 
 /** Whether cash was handed over beside a card earlier, and this step takes no other payment. */
 export const settlesWaitingCash = ({ before, after }: OrderChange): boolean =>

@@ -104,15 +104,15 @@ export function reportOf(
   of: Shift,
   { posted, movements, openings, invoices = [] }: ShiftRecords,
 ): ShiftReport {
-  const used = [...posted.map(({ posting }) => posting), ...movements].map(own => own.currency)
+  const used = [...posted.map(({ posting }) => posting), ...movements].map(entry => entry.currency)
   const currencies = new Set([of.currency, ...[...Object.keys(of.float), ...used].sort()])
   const sections = [...currencies].map(code =>
     sectionOf(
       of,
       code,
       posted.filter(({ posting }) => posting.currency === code),
-      movements.filter(own => own.currency === code),
-      invoices.filter(own => own.currency === code),
+      movements.filter(movement => movement.currency === code),
+      invoices.filter(invoice => invoice.currency === code),
     ),
   )
   return { sections, tills: tillsOf(posted), openings }
@@ -126,15 +126,15 @@ function sectionOf(
   invoices: { amountMinor: number }[],
 ): Section {
   const total = totalOf(posted.map(({ posting }) => posting))
-  const sold = posted.map(own => ({ username: own.actor, count: 1, amountMinor: turnoverMinor(own.posting) }))
-  const moved = movements.map(own => ({ kind: own.kind, count: 1, amountMinor: movedInto(of.number, own) }))
+  const sold = posted.map(entry => ({ username: entry.actor, count: 1, amountMinor: turnoverMinor(entry.posting) }))
+  const moved = movements.map(movement => ({ kind: movement.kind, count: 1, amountMinor: movedInto(of.number, movement) }))
   const cashMinor = amountOf(total.money.filter(({ method }) => method === 'cash'))
-  const voids = posted.flatMap(own =>
-    own.action === 'void' ? { amountMinor: turnoverMinor(own.posting) } : [],
+  const voids = posted.flatMap(entry =>
+    entry.action === 'void' ? { amountMinor: turnoverMinor(entry.posting) } : [],
   )
   const cashOut = movements
     .filter(({ kind }) => kind === 'petty-cash')
-    .map(own => ({ reason: own.reason, amountMinor: movedInto(of.number, own) }))
+    .map(movement => ({ reason: movement.reason, amountMinor: movedInto(of.number, movement) }))
   const tallyOf = (rows: { amountMinor: number }[]) => ({ count: rows.length, amountMinor: amountOf(rows) })
   return {
     ...total,
@@ -171,7 +171,7 @@ function tillsOf(posted: readonly Posted[]): ShiftReport['tills'] {
 
 /** The ends of day of the card terminals at a shift's tills. */
 export const cardDaysOf = ({ day, stints }: Shift, all: readonly CardDay[]): CardDay[] =>
-  all.filter(own => own.day === day && stints.some(({ terminalId }) => terminalId === own.terminalId))
+  all.filter(cardDay => cardDay.day === day && stints.some(({ terminalId }) => terminalId === cardDay.terminalId))
 
 /** The report without the cash that the drawer should hold. */
 export const blinded = (report: ShiftReport): ShiftReport => ({

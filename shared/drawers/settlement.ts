@@ -94,7 +94,7 @@ export const lineOf = (row: readonly ReportValue[]) =>
 export const sumOf = <Name extends string>(
   all: readonly { [_ in NoInfer<Name>]?: number | undefined }[],
   name: Name,
-) => all.reduce((sum, own) => sum + (own[name] ?? 0), 0)
+) => all.reduce((sum, line) => sum + (line[name] ?? 0), 0)
 
 /** The events to settle, and the statement of all that their settlement covers, as it is now. */
 export interface Choice {
@@ -110,9 +110,9 @@ export interface Choice {
 export const settlementsByEvent = (closed: readonly Settlement[], currency: string) =>
   new Map(
     closed
-      .filter(own => own.currency === currency)
+      .filter(settlement => settlement.currency === currency)
       .toReversed()
-      .flatMap(own => own.lines.map(({ eventId }) => [eventId, own] as const)),
+      .flatMap(settlement => settlement.lines.map(({ eventId }) => [eventId, settlement] as const)),
   )
 
 /**
@@ -183,13 +183,13 @@ export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: Draft) =>
  * @param now every performance in the currency
  */
 export function changedSettlements(closed: readonly Settlement[], now: readonly Line[], currency: string) {
-  const current = new Map(now.map(own => [own.eventId, own]))
+  const current = new Map(now.map(line => [line.eventId, line]))
   const hasChanged = (first: Settlement) => {
     const papers = closed.filter(({ number }) => number === first.number)
     const lines = first.lines.flatMap(({ eventId }) => current.get(eventId) ?? [])
     return changesSince(first, papers, lines).length > 0
   }
-  const changed = closed.filter(own => own.currency === currency && own.supplement === 0 && hasChanged(own))
+  const changed = closed.filter(settlement => settlement.currency === currency && settlement.supplement === 0 && hasChanged(settlement))
   return new Set(changed.map(({ number }) => number))
 }
 

@@ -127,7 +127,7 @@ export const tillOf = (of: Shift | undefined): string | undefined =>
 
 /** The tills that a shift's tray has been in. */
 export const tillsOf = ({ stints }: Shift): string[] => [
-  ...new Set(stints.flatMap(own => (own.isCorrection ? [] : own.terminalId))),
+  ...new Set(stints.flatMap(stint => (stint.isCorrection ? [] : stint.terminalId))),
 ]
 
 /** The stint at the till that a shift's tray is in, or was in last. */

@@ -24,7 +24,7 @@ export const takenIn = (rows: readonly (readonly ReportValue[])[]): Taken[] =>
   }))
 
 export const sectionOf = ({ report }: Closing, currency: string) =>
-  report.sections.find(own => own.currency === currency)
+  report.sections.find(section => section.currency === currency)
 
 /** The books as they are now, in one currency. */
 interface Books {
@@ -37,11 +37,11 @@ interface Books {
 export function sinceClosing(closing: Closing, { currency, taken, movements }: Books) {
   const { shift } = closing
   const section = sectionOf(closing, currency)
-  const reported = (section?.money ?? []).map(own => ({
-    method: String(own.method),
-    amountMinor: -own.amountMinor,
+  const reported = (section?.money ?? []).map(entry => ({
+    method: String(entry.method),
+    amountMinor: -entry.amountMinor,
   }))
-  const ordered = taken.filter(own => own.shift === shift.number)
+  const ordered = taken.filter(entry => entry.shift === shift.number)
   const apart = merged([...reported, ...ordered], ['amountMinor'], ({ method }) => method)
   /** How much more the orders have than the report. Booking a payment to another method leaves it at 0. */
   const moreMinor = amountOf(apart)
@@ -52,7 +52,7 @@ export function sinceClosing(closing: Closing, { currency, taken, movements }: B
   /** Cash that was booked to cards later; negative for the other way. */
   const rebookedMinor = moreMinor === 0 ? 0 - moreCashMinor : 0
   const corrections = movements.filter(
-    own => own.corrects?.number === shift.number && own.currency === currency,
+    movement => movement.corrects?.number === shift.number && movement.currency === currency,
   )
   /** What corrections have put into the safe. */
   const correctedMinor = sum(corrections.map(({ to, amountMinor }) => (to ? amountMinor : -amountMinor)))

@@ -14,7 +14,7 @@ export const statementQuestion = (eventIds: readonly string[], currency: string)
 
 /** Reads the answer to `statementQuestion`. */
 export function statementIn({ reports }: ReportPage): { now: Line[]; cardMinor: number; sales: Sales } {
-  const rowsOf = (name: Name) => reports.find(own => own.name === name)?.rows ?? []
+  const rowsOf = (name: Name) => reports.find(report => report.name === name)?.rows ?? []
   const recordsOf = (name: Name) =>
     rowsOf(name).map(row => Object.fromEntries(columnsOf(name).map(({ key, at }) => [key, row[at]])))
   return {

@@ -32,8 +32,8 @@ export function placeOf(
   { location: name, plan }: Pick<Event, 'location' | 'plan'>,
   { venue, hallNames, locations }: KnownPlaces,
 ): EventPlace {
-  const isHall = plan || [venue?.name ?? '', ...hallNames].some(own => isSameName(own, name))
-  const where = locations.find(own => isSameName(own.name, name))?.where ?? (isHall ? 'house' : undefined)
+  const isHall = plan || [venue?.name ?? '', ...hallNames].some(candidate => isSameName(candidate, name))
+  const where = locations.find(location => isSameName(location.name, name))?.where ?? (isHall ? 'house' : undefined)
   if (!where || !venue) return { name, addressLine: '', line: name }
 
   const ofVenue = { street: venue.address ?? '', postalCode: venue.postalCode ?? '', city: venue.city }

@@ -37,7 +37,7 @@ function separatorOf(text: string, isHeading: (cells: string[]) => boolean): str
   // After a closing quote, the parser takes any sign for the separator.
   const unquoted = text.slice(0, sampleLength).replace(/"[^"]*"/g, '')
   const tries = separators
-    .filter(own => unquoted.includes(own))
+    .filter(separator => unquoted.includes(separator))
     .map(separator => {
       const lines = dsvFormat(separator).parseRows(text.slice(0, sampleLength))
       const split = lines.filter(cells => cells.length > 1)

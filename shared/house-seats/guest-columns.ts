@@ -76,7 +76,7 @@ export function readRow({ separator, columns, titles }: Sheet, row: string): Rea
   const isCounted = columns.includes('count')
   const count = isCounted ? countIn(cell('count')) : companions + 1
   if (count === undefined) return { problem: cell('count') ? 'number' : 'empty', unread: cell('count') }
-  const beyond = cells.find((own, at) => own && !titles[at])
+  const beyond = cells.find((cell, at) => cell && !titles[at])
   if (beyond) return { problem: 'beyond', unread: beyond }
   if (cell('companions') && count !== companions + 1) return { problem: 'sum' }
   if (!isCounted && isSeveral(name)) return { problem: 'count' }

@@ -39,7 +39,7 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
       const part = { kind, entries: those.entries.slice(from, until) } as Entries
       const answer = await bring({ ...asked, isLast: until >= positions.length, isAgain, part })
       const inFile = (n: number) => positions[from + n] ?? 0
-      const placed = <Own extends { n: number }>(own: Own) => ({ ...own, n: inFile(own.n) })
+      const placed = <Own extends { n: number }>(item: Own) => ({ ...item, n: inFile(item.n) })
       for (const [n, fate] of answer.fates.entries()) fates[inFile(n)] = fate
       all.refused = [
         ...all.refused.filter(({ n }) => n < inFile(0) || n > inFile(part.entries.length - 1)),

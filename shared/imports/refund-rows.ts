@@ -40,7 +40,7 @@ export function refundsOtherSum(entry: Sold, gone: readonly Priced[]): boolean {
 /** What is left of a sale costs its sum less the refund. */
 export const pricesLeft = (entry: Sold, gone: readonly Priced[], left: readonly Priced[]): number[] =>
   refundsPrice(entry, gone) || left.length === 0
-    ? left.map(own => own.priceMinor)
+    ? left.map(ticket => ticket.priceMinor)
     : sharesOf(
         Math.max(0, ticketsMinor([...gone, ...left]) - ticketsMinor(entry.tickets)),
         left.map(() => 1),

@@ -7,14 +7,14 @@ import type { StatementRow } from './contract'
 /** What an agency owes for an order, by performance: the valid tickets of its lists, less what it has refunded since. */
 export function statementOf({ number, elsewhere, payments, refunds }: Order): StatementRow[] {
   if (payments[0]?.method !== 'agency' || !elsewhere) return []
-  const valid = elsewhere.tickets.filter(own => !own.isCancelled)
-  const eventIds = [...new Set(valid.map(own => own.eventId))]
+  const valid = elsewhere.tickets.filter(ticket => !ticket.isCancelled)
+  const eventIds = [...new Set(valid.map(line => line.eventId))]
   // A ticket may have been exchanged here before it came back.
-  const listedFor = (line: Place | undefined) => eventIds.find(own => own === line?.eventId) ?? eventIds[0]
+  const listedFor = (line: Place | undefined) => eventIds.find(eventId => eventId === line?.eventId) ?? eventIds[0]
   const paid = refunds
-    .filter(own => own.status !== 'due')
+    .filter(refund => refund.status !== 'due')
     .flatMap(({ method, amountMinor, lines }) => {
-      const prices = lines.map(line => valid.find(own => isSamePlace(own, line))?.priceMinor || 1)
+      const prices = lines.map(line => valid.find(candidate => isSamePlace(candidate, line))?.priceMinor || 1)
       const shares = lines.length > 0 ? sharesOf(amountMinor, prices) : [amountMinor]
       return shares.map((minor, n) => ({
         method,
@@ -24,26 +24,26 @@ export function statementOf({ number, elsewhere, payments, refunds }: Order): St
       }))
     })
   return eventIds.map(eventId => {
-    const tickets = valid.filter(own => own.eventId === eventId)
-    const back = paid.filter(own => own.eventId === eventId)
-    const byAgency = back.filter(own => own.method === 'agency')
-    const refunded = sum(byAgency.map(own => own.tickets))
+    const tickets = valid.filter(line => line.eventId === eventId)
+    const back = paid.filter(line => line.eventId === eventId)
+    const byAgency = back.filter(refund => refund.method === 'agency')
+    const refunded = sum(byAgency.map(row => row.tickets))
     return {
       eventId,
       number,
       oldNumber: elsewhere.number,
-      codes: tickets.flatMap(own => own.code ?? []),
+      codes: tickets.flatMap(ticket => ticket.code ?? []),
       listed: tickets.length,
-      listedMinor: sum(tickets.map(own => own.priceMinor)),
+      listedMinor: sum(tickets.map(ticket => ticket.priceMinor)),
       refunded,
-      refundedMinor: sum(byAgency.map(own => own.minor)),
-      refundedHere: sum(back.map(own => own.tickets)) - refunded,
+      refundedMinor: sum(byAgency.map(row => row.minor)),
+      refundedHere: sum(back.map(row => row.tickets)) - refunded,
     }
   })
 }
 
 export const totalsOf = (rows: readonly StatementRow[]) => ({
-  sold: sum(rows.map(own => own.listed - own.refunded)),
-  owesMinor: sum(rows.map(own => own.listedMinor - own.refundedMinor)),
-  refundedHere: sum(rows.map(own => own.refundedHere)),
+  sold: sum(rows.map(row => row.listed - row.refunded)),
+  owesMinor: sum(rows.map(row => row.listedMinor - row.refundedMinor)),
+  refundedHere: sum(rows.map(row => row.refundedHere)),
 })

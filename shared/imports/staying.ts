@@ -23,5 +23,5 @@ export type Staying = z.infer<typeof staying>
 /** The names for each reason that occurs. */
 export const byReason = (all: readonly Staying[]): { why: WhyStays; names: string[] }[] =>
   reasons
-    .map(why => ({ why, names: all.flatMap(own => (own.why === why ? own.name : [])) }))
+    .map(why => ({ why, names: all.flatMap(item => (item.why === why ? item.name : [])) }))
     .filter(({ names }) => names.length > 0)

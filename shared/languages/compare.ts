@@ -2,17 +2,17 @@ const isGroup = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The paths of the words that `model` has and `own` lacks or leaves empty, such as `appText.menu.signOut`. */
-export function missingWords(model: unknown, own: unknown, path: string[] = []): string[] {
+export function missingWords(model: unknown, translation: unknown, path: string[] = []): string[] {
   if (isGroup(model))
     return Object.keys(model).flatMap(key =>
-      missingWords(model[key], isGroup(own) ? own[key] : undefined, [...path, key]),
+      missingWords(model[key], isGroup(translation) ? translation[key] : undefined, [...path, key]),
     )
-  return model && (!own || typeof own !== typeof model) ? [path.join('.')] : []
+  return model && (!translation || typeof translation !== typeof model) ? [path.join('.')] : []
 }
 
 /** `own`, with its gaps filled from `model`. A translator can so look at a language that is half done. */
-export function completed<Words>(model: Words, own: unknown): Words {
-  if (!isGroup(model) || !isGroup(own)) return (own || model) as Words
-  const filled = Object.keys(model).map(key => [key, completed(model[key], own[key])])
-  return { ...own, ...Object.fromEntries(filled) }
+export function completed<Words>(model: Words, translation: unknown): Words {
+  if (!isGroup(model) || !isGroup(translation)) return (translation || model) as Words
+  const filled = Object.keys(model).map(key => [key, completed(model[key], translation[key])])
+  return { ...translation, ...Object.fromEntries(filled) }
 }

@@ -34,8 +34,8 @@ function propose(venue: {
   chosen?: number[]
 }) {
   const [before, after] = [seating(venue.both ?? {}), seating({ ...venue.both, ...venue.after })]
-  const parties = venue.orders.flatMap((own, n) => {
-    const seats = own.flatMap(slot => before.at({ areaId: 's1', slot }) ?? [])
+  const parties = venue.orders.flatMap((order, n) => {
+    const seats = order.flatMap(slot => before.at({ areaId: 's1', slot }) ?? [])
     return partiesOf({ orderId: `o${n}`, seats, had: new Set() }, seat => after.at(seat))
   })
   const taken = new Set([...venue.orders.flat(), ...(venue.taken ?? [])])

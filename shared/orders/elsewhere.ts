@@ -13,20 +13,20 @@ export const asListed = 'listed'
 export const methodsElsewhere = ['before', 'agency'] as const satisfies PaymentMethod[]
 
 export const isElsewhere = ({ method }: { method: string }): boolean =>
-  methodsElsewhere.some(own => own === method)
+  methodsElsewhere.some(candidate => candidate === method)
 
 export const wasPaidElsewhere = ({ payments }: Pick<Order, 'payments'>): boolean => payments.some(isElsewhere)
 
 const byAgency = (money: readonly (Payment | Refund)[]): number =>
-  money.reduce((all, own) => all + (own.method === 'agency' ? own.amountMinor : 0), 0)
+  money.reduce((all, payment) => all + (payment.method === 'agency' ? payment.amountMinor : 0), 0)
 
 /** What an agency has taken for an order, and has not refunded. */
 export const withAgencyMinor = ({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number =>
-  byAgency(payments) - byAgency(refunds.filter(own => own.status !== 'due'))
+  byAgency(payments) - byAgency(refunds.filter(refund => refund.status !== 'due'))
 
 /** What an agency has yet to refund, because a performance was called off. */
 export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
-  refunds.filter(own => own.status === 'due' && own.method === 'agency')
+  refunds.filter(refund => refund.status === 'due' && refund.method === 'agency')
 
 /** Long numbers are printed in groups, and scanned without the spaces or hyphens. */
 export const withoutGaps = (code: string): string =>
@@ -41,8 +41,8 @@ export const oldCodesIn = (scanned: string): string[] => [
 ]
 
 /** Whether a ticket has no barcode but that of `first`. */
-export const isOfParty = (own: OldTicket, first: OldTicket): boolean =>
-  !own.code && own.eventId === first.eventId && own.partyCode !== undefined && own.partyCode === first.code
+export const isOfParty = (ticket: OldTicket, first: OldTicket): boolean =>
+  !ticket.code && ticket.eventId === first.eventId && ticket.partyCode !== undefined && ticket.partyCode === first.code
 
 /**
  * The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced.
@@ -50,17 +50,17 @@ export const isOfParty = (own: OldTicket, first: OldTicket): boolean =>
  */
 export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: readonly TicketLine[] = []) {
   const { tickets = [] } = elsewhere ?? {}
-  const isKept = (own: OldTicket) =>
-    !own.isCancelled &&
+  const isKept = (ticket: OldTicket) =>
+    !ticket.isCancelled &&
     kept.some(
       ({ eventId, areaId, slot, issue = 1 }) =>
-        issue === 1 && eventId === own.eventId && areaId === own.areaId && slot === own.slot,
+        issue === 1 && eventId === ticket.eventId && areaId === ticket.areaId && slot === ticket.slot,
     )
-  return tickets.flatMap(own => {
-    const { code, formerCodes = [], ...ticket } = own
+  return tickets.flatMap(original => {
+    const { code, formerCodes = [], ...ticket } = original
     const heir =
-      own.isCodeShared && !isKept(own)
-        ? tickets.find(other => isOfParty(other, own) && isKept(other))
+      original.isCodeShared && !isKept(original)
+        ? tickets.find(other => isOfParty(other, original) && isKept(other))
         : undefined
     return [
       ...(code ? [{ ...ticket, ...heir, code, issue: 1 }] : []),
@@ -76,10 +76,10 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
 ): Ticket[] {
   const texts = oldCodesIn(scanned)
   const { code } =
-    texts.map(text => tickets.find(own => own.code === text)).find(Boolean) ??
-    tickets.find(own => texts.some(text => text.toLowerCase() === own.code?.toLowerCase())) ??
+    texts.map(text => tickets.find(ticket => ticket.code === text)).find(Boolean) ??
+    tickets.find(ticket => texts.some(text => text.toLowerCase() === ticket.code?.toLowerCase())) ??
     {}
-  return code ? tickets.filter(own => own.code === code) : []
+  return code ? tickets.filter(ticket => ticket.code === code) : []
 }
 
 /** How due money will go back. Undefined if nobody here knows how it came. */
@@ -93,4 +93,4 @@ export const dueWay = ({
 
 /** Whether some of these due refunds would go back another way than their money came. */
 export const isOtherWay = (due: readonly Refund[], way: PaymentMethod | undefined): boolean =>
-  way !== undefined && due.some(own => (dueWay(own) ?? way) !== way)
+  way !== undefined && due.some(refund => (dueWay(refund) ?? way) !== way)

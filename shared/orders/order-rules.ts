@@ -127,7 +127,7 @@ export function withShares<Line extends Priced['lines'][number]>(
 ): Line[] {
   const shares = sharesMinor({ lines, discounts })
   return lines.map((line, n) =>
-    shares.length === 0 ? line : { ...line, offMinor: shares.map(own => own[n] ?? 0) },
+    shares.length === 0 ? line : { ...line, offMinor: shares.map(share => share[n] ?? 0) },
   )
 }
 
@@ -237,10 +237,10 @@ function billOf<Line extends Priced['lines'][number]>(
 
 /** What has gone back for tickets and goods. What a deposit or an exchange gave back is off the order's total already. */
 export function refundedMinor({ refunds, exchanges = [] }: Pick<Order, 'refunds' | 'exchanges'>): number {
-  const isOfExchange = (own: Order['refunds'][number]) =>
-    exchanges.some(({ operationId }) => operationId === own.operationId)
+  const isOfExchange = (refund: Order['refunds'][number]) =>
+    exchanges.some(({ operationId }) => operationId === refund.operationId)
   return returnedMinor({
-    refunds: refunds.filter(own => !own.isDeposit && !isOfExchange(own) && own.status !== 'due'),
+    refunds: refunds.filter(refund => !refund.isDeposit && !isOfExchange(refund) && refund.status !== 'due'),
   })
 }
 

@@ -22,7 +22,7 @@ export const referenceOf = (order: Order, payment: Payment): string | undefined 
 export function dueFromShops(order: Order): { shop: string; refund: Refund; payment: Payment }[] {
   return dueCalledOff(order).flatMap(refund => {
     const payment = order.payments.find(
-      own => own.status === 'captured' && dueFor(order, own).includes(refund),
+      payment => payment.status === 'captured' && dueFor(order, payment).includes(refund),
     )
     const shop = payment && shopThatTook(order, payment)
     return payment && shop ? { shop, refund, payment } : []
@@ -33,14 +33,14 @@ export function dueFromShops(order: Order): { shop: string; refund: Refund; paym
 export const shopThatPays = (order: Order, refund: Refund): string | undefined =>
   refund.status !== 'due' && refund.method !== 'gift'
     ? keyNameOf(refund.by)
-    : dueFromShops(order).find(own => own.refund === refund)?.shop
+    : dueFromShops(order).find(due => due.refund === refund)?.shop
 
 /** The payment that a shop gives back with this refund. A paid refund names none, so the shop must have taken only one. */
 export function paymentBehind(order: Order, refund: Refund): Payment | undefined {
-  if (refund.status === 'due') return dueFromShops(order).find(own => own.refund === refund)?.payment
+  if (refund.status === 'due') return dueFromShops(order).find(due => due.refund === refund)?.payment
   const shop = shopThatPays(order, refund)
   const taken = order.payments.filter(
-    own => shop && own.method === refund.method && shopThatTook(order, own) === shop,
+    payment => shop && payment.method === refund.method && shopThatTook(order, payment) === shop,
   )
   return taken.length === 1 ? taken[0] : undefined
 }

@@ -119,7 +119,7 @@ function exchanged(
   const step = { kind: 'exchange', at, operationId } as const
   return [
     ...gone.map(({ line, worth }) => ({ ...step, line, worth: negative(worth), quantity: -1 as const })),
-    ...come.map(own => ({ ...step, ...own, quantity: 1 as const })),
+    ...come.map(ticket => ({ ...step, ...ticket, quantity: 1 as const })),
     ...order.refunds
       .filter(refund => refund.operationId === operationId)
       .flatMap(refund => debtsOf(order, refund))
@@ -167,7 +167,7 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Ticke
           },
         ]
       })
-      .filter(own => own.quantity !== 0 || own.worth.paidMinor !== 0 || own.dueMinor)
+      .filter(flow => flow.quantity !== 0 || flow.worth.paidMinor !== 0 || flow.dueMinor)
   })
 }
 

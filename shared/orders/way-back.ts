@@ -55,26 +55,26 @@ export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: n
 
 /** The due refunds that give this payment back. As in `waysBack`, a method's refunds use up its payments in order. */
 export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Payment): Refund[] {
-  const payments = order.payments.filter(own => own.method === payment.method && own.status === 'captured')
-  const refunds = order.refunds.filter(own => owedBy(own) === payment.method)
+  const payments = order.payments.filter(other => other.method === payment.method && other.status === 'captured')
+  const refunds = order.refunds.filter(refund => owedBy(refund) === payment.method)
   const beforeMinor = (all: readonly (Payment | Refund)[], one: Payment | Refund) =>
-    all.slice(0, all.indexOf(one)).reduce((sum, own) => sum + own.amountMinor, 0)
-  return refunds.filter(own => {
-    const fromMinor = beforeMinor(refunds, own) - beforeMinor(payments, payment)
-    const isWithin = fromMinor >= 0 && fromMinor + own.amountMinor <= payment.amountMinor
-    return own.status === 'due' && (payments.length === 1 || isWithin)
+    all.slice(0, all.indexOf(one)).reduce((sum, other) => sum + other.amountMinor, 0)
+  return refunds.filter(refund => {
+    const fromMinor = beforeMinor(refunds, refund) - beforeMinor(payments, payment)
+    const isWithin = fromMinor >= 0 && fromMinor + refund.amountMinor <= payment.amountMinor
+    return refund.status === 'due' && (payments.length === 1 || isWithin)
   })
 }
 
 const freeAtAgencyMinor = (order: Pick<Order, 'payments' | 'refunds'>): number =>
-  dueFromAgency(order).reduce((left, own) => left - own.amountMinor, withAgencyMinor(order))
+  dueFromAgency(order).reduce((left, refund) => left - refund.amountMinor, withAgencyMinor(order))
 
 /** What an agency has of these tickets: its prices for those on its own seats. Exchanged ones share the rest of its money. */
 function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   const listedMinor = (line: Place) =>
-    order.elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))?.priceMinor
+    order.elsewhere?.tickets.find(ticket => !ticket.isCancelled && isSamePlace(ticket, line))?.priceMinor
   const isExchanged = (line: Place) => listedMinor(line) === undefined
-  const worthOf = (those: readonly Place[]) => those.reduce((all, own) => all + (listedMinor(own) ?? 0), 0)
+  const worthOf = (those: readonly Place[]) => those.reduce((all, ticket) => all + (listedMinor(ticket) ?? 0), 0)
   const kept = keptLines(order)
   const restMinor = Math.max(0, freeAtAgencyMinor(order) - worthOf(kept))
   const exchanged = lines.filter(isExchanged).length
@@ -91,8 +91,8 @@ export function throughAgency(
   const atMostMinor = Math.min(freeAtAgencyMinor(order), isPart ? agencyShareMinor(order, lines) : Infinity)
   const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) > 0 ? atMostMinor : dueMinor)
   const here = {
-    payments: order.payments.filter(own => !isElsewhere(own)),
-    refunds: order.refunds.filter(own => !isElsewhere(own)),
+    payments: order.payments.filter(payment => !isElsewhere(payment)),
+    refunds: order.refunds.filter(refund => !isElsewhere(refund)),
   }
   const rest = amountMinor < dueMinor ? waysBack(here, dueMinor - amountMinor) : []
   return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
@@ -100,23 +100,23 @@ export function throughAgency(
 
 /** The payments of an order, with no more from the earlier system than it took for these tickets, or for those that they replace. */
 function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
-  const old = order.elsewhere?.tickets.filter(own => !own.isCancelled) ?? []
-  const isAmong = (those: readonly Place[]) => (place: Place) => those.some(own => isSamePlace(own, place))
+  const old = order.elsewhere?.tickets.filter(ticket => !ticket.isCancelled) ?? []
+  const isAmong = (those: readonly Place[]) => (place: Place) => those.some(candidate => isSamePlace(candidate, place))
   const exchangedOf = (those: readonly Place[]) => those.filter(line => !isAmong(old)(line)).length
-  const cameBefore = order.elsewhere && order.payments.some(own => own.method === 'before')
+  const cameBefore = order.elsewhere && order.payments.some(payment => payment.method === 'before')
   if (exchangedOf(lines) === 0 || !cameBefore) return order
-  const givenMinor = ticketsMinor(old.filter(own => !isAmong(order.lines)(own)))
+  const givenMinor = ticketsMinor(old.filter(ticket => !isAmong(order.lines)(ticket)))
   const shareMinor =
     ticketsMinor(old.filter(isAmong(lines))) +
     Math.round((givenMinor * exchangedOf(lines)) / exchangedOf(order.lines))
   const goneMinor = order.refunds.reduce(
-    (all, own) => all + (owedBy(own) === 'before' ? own.amountMinor : 0),
+    (all, refund) => all + (owedBy(refund) === 'before' ? refund.amountMinor : 0),
     0,
   )
-  const payments = order.payments.map(own =>
-    own.method === 'before'
-      ? { ...own, amountMinor: Math.min(own.amountMinor, goneMinor + shareMinor) }
-      : own,
+  const payments = order.payments.map(payment =>
+    payment.method === 'before'
+      ? { ...payment, amountMinor: Math.min(payment.amountMinor, goneMinor + shareMinor) }
+      : payment,
   )
   return { payments, refunds: order.refunds }
 }
@@ -134,7 +134,7 @@ export function goingBy(
   method: string | undefined,
   onlyBefore = false,
 ): Refund[] {
-  if (method !== 'agency') return due.filter(own => method && (own.cameBefore || !onlyBefore))
-  const upTo = (n: number) => due.slice(0, n + 1).reduce((all, own) => all + own.amountMinor, 0)
+  if (method !== 'agency') return due.filter(refund => method && (refund.cameBefore || !onlyBefore))
+  const upTo = (n: number) => due.slice(0, n + 1).reduce((all, refund) => all + refund.amountMinor, 0)
   return due.filter((_, n) => n === 0 || upTo(n) <= withAgencyMinor(order))
 }

@@ -66,7 +66,7 @@ export function givingBack(worths: readonly Worth[]): (amountMinor: number) => W
     const shares = spreadMinor(ofPricesMinor, weights).map((share, n) => share + (ofFees[n] ?? 0))
     const before = given
     given = worths.map((worth, n) => backOf(worth, shares[n] ?? 0))
-    return given.map((own, n) => less(own, before[n] ?? nothing))
+    return given.map((worth, n) => less(worth, before[n] ?? nothing))
   }
 }
 

@@ -50,12 +50,12 @@ export const rateText = (basisPoints: number | null, { decimalMark }: ExportWord
 export function bookingsCsv(bookings: readonly Booking[], currency: string, books: ExportWords): string {
   const { format, exportText } = books
   const { date, account, rate, amount, text } = exportText.bookings.columns
-  const lines = bookings.map(own => [
-    exportedDay(own.day, books),
-    csvText(own.account),
-    rateText(own.basisPoints, format),
-    format.amountText(own.amountMinor, currency),
-    csvText(own.text),
+  const lines = bookings.map(booking => [
+    exportedDay(booking.day, books),
+    csvText(booking.account),
+    rateText(booking.basisPoints, format),
+    format.amountText(booking.amountMinor, currency),
+    csvText(booking.text),
   ])
   return csvFile([[date, account, rate, `${amount} (${currency})`, text], ...lines], format)
 }

@@ -31,7 +31,7 @@ export const seasonTicketsIn = (lines: readonly TicketLine[]): [TicketLine, ...T
 
 /** The tickets among `lines` that the same card stands for as for `line`. */
 export const onSameCard = (lines: readonly TicketLine[], line: TicketLine): TicketLine[] =>
-  line.season?.card ? seasonTicketOf(lines, line).filter(own => own.season?.card) : []
+  line.season?.card ? seasonTicketOf(lines, line).filter(ticket => ticket.season?.card) : []
 
 /** The tickets that get a paper: of those on one card, only the first. */
 export const withOnePaperEach = (lines: readonly TicketLine[]): TicketLine[] =>
@@ -41,7 +41,7 @@ export const withOnePaperEach = (lines: readonly TicketLine[]): TicketLine[] =>
 export const besideCards = (kept: readonly TicketLine[], added: readonly TicketLine[]): TicketLine[] =>
   added.map((line, n) => {
     const isSecond = onSameCard([...kept, ...added.slice(0, n)], line).some(
-      own => own.eventId === line.eventId,
+      other => other.eventId === line.eventId,
     )
     return isSecond && line.season ? { ...line, season: { ...line.season, card: undefined } } : line
   })
@@ -86,6 +86,6 @@ export const inListOrder = (lines: readonly TicketLine[]): readonly TicketLine[]
 export function seasonsIn(lines: readonly TicketLine[]): { seasons?: { name: string; count: number }[] } {
   const holders = new Map(lines.flatMap(({ season }) => (season ? [[season.holderId, season.name]] : [])))
   const names = [...holders.values()]
-  const seasons = [...new Set(names)].map(name => ({ name, count: names.filter(own => own === name).length }))
+  const seasons = [...new Set(names)].map(name => ({ name, count: names.filter(candidate => candidate === name).length }))
   return seasons.length > 0 ? { seasons } : {}
 }

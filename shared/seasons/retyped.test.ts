@@ -55,6 +55,6 @@ it.each([
   const dates = sold.flatMap((line, n) =>
     n < moved ? withSharesOf([line], [single(line.eventId, 'Front', 28_00)]) : line,
   )
-  const prices = pricesFor(dates, [pack]).filter(own => own.priceType === 'child')
-  expect(prices.map(own => ticketsMinor(atPackagePrice(dates, own, line => line)))).toEqual([minor])
+  const prices = pricesFor(dates, [pack]).filter(price => price.priceType === 'child')
+  expect(prices.map(price => ticketsMinor(atPackagePrice(dates, price, line => line)))).toEqual([minor])
 })

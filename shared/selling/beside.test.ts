@@ -3,8 +3,8 @@ import { drawnHall } from '../testing/drawn-hall'
 import { besideOf } from './beside'
 
 const at = (...slots: number[]) => slots.map(slot => ({ areaId: 'hall', slot }))
-const join = (rows: string[], own: number[], count: number) => {
-  const found = besideOf([drawnHall(...rows)], at(...own), { count, zones: ['A'] })
+const join = (rows: string[], ownSlots: number[], count: number) => {
+  const found = besideOf([drawnHall(...rows)], at(...ownSlots), { count, zones: ['A'] })
   return found && { slots: found.seats.map(({ slot }) => slot).sort((a, b) => a - b), beside: found.beside }
 }
 

@@ -31,17 +31,17 @@ export interface Beside {
  */
 export function besideOf(
   parts: readonly SeatedPart[],
-  own: readonly Seat[],
+  ownSeats: readonly Seat[],
   { count, zones }: { count: number; zones: readonly string[] },
 ): Beside | undefined {
-  const areas = new Set(own.map(({ areaId }) => areaId))
+  const areas = new Set(ownSeats.map(({ areaId }) => areaId))
   const isOwn = ({ areaId }: SeatedPart, slot: number) =>
-    own.some(seat => seat.areaId === areaId && seat.slot === slot)
+    ownSeats.some(seat => seat.areaId === areaId && seat.slot === slot)
   const all = [...freeBlocks(parts, zones, isOwn)]
-  const pieces = all.filter(({ areaId }) => areas.has(areaId)).flatMap(of => piecesOf(of, own))
+  const pieces = all.filter(({ areaId }) => areas.has(areaId)).flatMap(of => piecesOf(of, ownSeats))
   // A companion seat is given only to the party that has its wheelchair place.
   const mayBeGiven = ({ kind, companionOf }: PlanSeat) =>
-    isForAnybody(kind) || (kind === 'companion' && own.some(({ slot }) => slot === companionOf))
+    isForAnybody(kind) || (kind === 'companion' && ownSeats.some(({ slot }) => slot === companionOf))
   let best: Growth | undefined
   for (const piece of pieces) {
     const growth = grow(piece, count, mayBeGiven)
@@ -62,9 +62,9 @@ function placesOf(span: Span) {
 }
 
 /** The spans of a block in which the party sits side by side. */
-function piecesOf(of: FreeBlock, own: readonly Seat[]): Span[] {
+function piecesOf(of: FreeBlock, ownSeats: readonly Seat[]): Span[] {
   const isIn = (n: number) =>
-    own.some(({ areaId, slot }) => areaId === of.areaId && slot === of.block.seats[n]?.slot)
+    ownSeats.some(({ areaId, slot }) => areaId === of.areaId && slot === of.block.seats[n]?.slot)
   const pieces: Span[] = []
   for (let start = 0; start < of.block.seats.length; start++) {
     let count = 0

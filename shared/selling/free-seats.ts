@@ -71,7 +71,7 @@ export function* freeBlocks(
 /** A table has no ends. Lists its seats from a free one that follows a taken one, so that no free run is cut in two. */
 function fromFreeSeat(table: Block, { isFree }: SeatedPart): Block {
   const free = table.seats.map(({ slot }) => isFree(slot))
-  const first = free.findIndex((own, n) => own && !free.at(n - 1))
+  const first = free.findIndex((isFree, n) => isFree && !free.at(n - 1))
   const turned = <T>(list: readonly T[]) => [...list.slice(first), ...list.slice(0, first)]
   return first > 0 ? { ...table, seats: turned(table.seats), costs: turned(table.costs) } : table
 }

@@ -122,16 +122,16 @@ function* stretchesOf(of: FreeBlock): Generator<Stretch> {
 }
 
 function patchOf(stretches: readonly Stretch[], neighbours: Neighbours<Stretch>): Patch {
-  const length = stretches.reduce((sum, own) => sum + own.length, 0)
+  const length = stretches.reduce((sum, stretch) => sum + stretch.length, 0)
   const mean = (of: (own: Stretch) => number) =>
-    stretches.reduce((sum, own) => sum + of(own) * own.length, 0) / length
+    stretches.reduce((sum, stretch) => sum + of(stretch) * stretch.length, 0) / length
   return {
     stretches: [...stretches].sort((a, b) => b.length - a.length),
     neighbours,
     length,
-    lowestCost: Math.min(...stretches.map(own => own.cost)),
-    cost: mean(own => own.cost),
-    middle: { x: mean(own => own.middle.x), y: mean(own => own.middle.y) },
+    lowestCost: Math.min(...stretches.map(stretch => stretch.cost)),
+    cost: mean(stretch => stretch.cost),
+    middle: { x: mean(stretch => stretch.middle.x), y: mean(stretch => stretch.middle.y) },
   }
 }
 
@@ -216,7 +216,7 @@ function* grown(
   count: number,
   near?: Point,
 ): Generator<Stretch[]> {
-  const distanceOf = (own: Stretch) => own.cost + (near ? distance(near, own.middle) : 0)
+  const distanceOf = (stretch: Stretch) => stretch.cost + (near ? distance(near, stretch.middle) : 0)
   const centres = [...stretches].sort((a, b) => distanceOf(a) - distanceOf(b)).slice(0, centresTried)
   for (const centre of centres) {
     const chosen = [centre]

@@ -19,7 +19,7 @@ const nowMs = Date.parse('2027-01-01T12:00:00Z')
 /** Reads a file as the list that it seems to be, for a venue with one hall. */
 export function read(content: string | Uint8Array, answers: Answers = {}) {
   const table = openTable(typeof content === 'string' ? strToU8(content) : content)
-  const kind = kinds.find(own => own === kindOf(table))
+  const kind = kinds.find(kind => kind === kindOf(table))
   if (!kind) throw new Error(`It is read as ${kindOf(table)}`)
   const understood = understand(table, {
     kind,
@@ -32,7 +32,7 @@ export function read(content: string | Uint8Array, answers: Answers = {}) {
   return {
     ...understood,
     entries: understood.found.entries,
-    asked: Object.fromEntries(understood.questions.map(own => [own.key, own.isOpen ? 'open' : own.count])),
-    reasons: understood.rejected.map(own => `${own.line} ${own.reason}`),
+    asked: Object.fromEntries(understood.questions.map(question => [question.key, question.isOpen ? 'open' : question.count])),
+    reasons: understood.rejected.map(rejection => `${rejection.line} ${rejection.reason}`),
   }
 }

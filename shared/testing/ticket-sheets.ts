@@ -68,8 +68,8 @@ export function read(lines: string[], answers: Answers = {}, now = '2027-01-01')
   const entries = found.entries as Entry<'tickets'>[]
   return {
     entries,
-    seats: entries.flatMap(own => own.tickets.map((_, n) => placeText(own, n, venue))),
-    asked: Object.fromEntries(questions.map(own => [own.key, own.isOpen ? 'open' : own.answer])),
-    reasons: rejected.map(own => `${own.line} ${own.reason}`),
+    seats: entries.flatMap(entry => entry.tickets.map((_, n) => placeText(entry, n, venue))),
+    asked: Object.fromEntries(questions.map(question => [question.key, question.isOpen ? 'open' : question.answer])),
+    reasons: rejected.map(rejection => `${rejection.line} ${rejection.reason}`),
   }
 }

@@ -29,7 +29,7 @@ export type Miss = (typeof misses)[number]
 type Rule = (order: Order) => 'right' | Miss | undefined
 
 const has = ({ payments }: Order, method: PaymentMethod, status: Payment['status'] = 'captured') =>
-  payments.some(own => own.method === method && own.status === status)
+  payments.some(payment => payment.method === method && payment.status === status)
 
 const ofSold =
   (rule: Rule): Rule =>
@@ -41,7 +41,7 @@ const rules = {
   change: ofSold(order => {
     if (order.lines.length !== 1) return 'notOne'
     if (!has(order, 'cash')) return 'notCash'
-    return order.payments.some(own => (own.tenderedMinor ?? 0) > own.amountMinor) ? 'right' : 'noChange'
+    return order.payments.some(payment => (payment.tenderedMinor ?? 0) > payment.amountMinor) ? 'right' : 'noChange'
   }),
   family: ofSold(({ lines }) => {
     if (lines.length !== 4) return 'notFour'

@@ -31,7 +31,7 @@ type Methods = ByName<(...given: unknown[]) => unknown>
  * @param routes the counter's; the compiler names a domain that no capability serves
  */
 export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
-  own: Own,
+  ownRoutes: Own,
   { base, options }: { base: Base; options: RouterOptions },
   routes: () => Routes<Exclude<Domain, keyof Own | keyof OfflineServices>>,
 ): { [D in Domain]: Implemented<D> } {
@@ -68,7 +68,7 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
     return Object.fromEntries(served)
   }
   const domains = Object.keys(contract) as Domain[]
-  return Object.fromEntries(domains.map(domain => [domain, own[domain] ?? implement(domain)])) as never
+  return Object.fromEntries(domains.map(domain => [domain, ownRoutes[domain] ?? implement(domain)])) as never
 }
 
 function argumentsOf(

@@ -32,9 +32,9 @@ it('unsubscribes with one POST, also from what waits, and never with a GET or a 
   )
   onTestFinished(() => void server.close())
   await once(server, 'listening')
-  const ask = async (method: string, own = path) => {
+  const ask = async (method: string, target = path) => {
     const body = method === 'POST' ? 'List-Unsubscribe=One-Click' : null
-    const answer = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${own}`, {
+    const answer = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${target}`, {
       method,
       body,
     })
@@ -75,7 +75,7 @@ it('stops a manager’s notices, and a promoter’s sales until the staff switch
     await serviceOf().stop(stop?.token ?? '')
   }
   await tills.north.caughtUp()
-  expect(['manager', 'admin'].map(own => tills.north.replica.state.staff.get(own)?.email)).toEqual([
+  expect(['manager', 'admin'].map(username => tills.north.replica.state.staff.get(username)?.email)).toEqual([
     undefined,
     'admin@example.org',
   ])

@@ -144,7 +144,7 @@ const outside: Partial<Record<Movement['kind'], Account>> = {
 const ofDrawer = ({ drawer }: { drawer: number }): Account => (drawer === 0 ? 'safe' : 'cash')
 
 function* venueLines(venue: VenueAccounts, currency: string, dayOf: DayOf): Generator<Line> {
-  const isOurs = (own: { currency: string }) => own.currency === currency
+  const isOurs = (item: { currency: string }) => item.currency === currency
   for (const { day, kind, from, to, amountMinor } of venue.movements.filter(isOurs)) {
     const beyond = outside[kind] ?? 'differences'
     yield [day, from ? ofDrawer(from) : beyond, -amountMinor]
@@ -171,7 +171,7 @@ function* countLines(
   const inShift = new Map<number | undefined, number>()
   const add = (shift: Dated['shift'], minor: number) =>
     inShift.set(shift?.number, (inShift.get(shift?.number) ?? 0) + minor)
-  for (const { from, to, amountMinor } of venue.movements.filter(own => own.currency === currency)) {
+  for (const { from, to, amountMinor } of venue.movements.filter(movement => movement.currency === currency)) {
     add(from, -amountMinor)
     add(to, amountMinor)
   }

@@ -31,7 +31,7 @@ export const total = (amounts: readonly number[]): number => amounts.reduce((sum
 export const wasPaid = ({ status, payments }: Order) =>
   status === 'sold' ||
   status === 'void' ||
-  (status === 'other' && payments.some(own => own.status === 'captured'))
+  (status === 'other' && payments.some(payment => payment.status === 'captured'))
 
 /** The rate of a ticket's tax: that of its production, or else the venue's. */
 export const rateOf = ({ taxes }: Order, { charges }: TicketLine): number =>
@@ -53,7 +53,7 @@ function shareOut(amount: number, weights: readonly number[]): number[] {
 
 /** How the step with this id is booked, or the sale if there is no such step. A void goes to the sale's seller. */
 export function bookedAs(order: Order, at: string, operationId?: string): Booked {
-  const step = order.steps?.find(own => own.operationId === operationId)
+  const step = order.steps?.find(step => step.operationId === operationId)
   // A cancellation, whose step ends in the order's id, counts against the sale's seller and till.
   const doer = operationId?.endsWith(`.${order.orderId}`) ? undefined : step
   const seller = doer && order.status !== 'void' ? doer.by : order.seller
@@ -147,28 +147,28 @@ export function ticketEntries(order: Order): TicketEntry[] {
     )
     first.push(...from)
   }
-  const firstMinor = order.totalMinor - total(exchanges.map(own => own.differenceMinor))
+  const firstMinor = order.totalMinor - total(exchanges.map(exchange => exchange.differenceMinor))
   const held = bought(order, first, firstMinor, bookedAs(order, order.settledAt ?? order.startedAt))
   const entries = [...held]
   const takeBack = (place: Place) => {
     const at = held.findLastIndex(({ line }) => isAt(place)(line))
     return at < 0 ? [] : held.splice(at, 1)
   }
-  for (const id of new Set([...order.operations, ...refunds.map(own => own.operationId)])) {
-    const exchange = exchanges.find(own => own.operationId === id)
-    const parts: Refund[] = refunds.filter(own => own.operationId === id)
+  for (const id of new Set([...order.operations, ...refunds.map(refund => refund.operationId)])) {
+    const exchange = exchanges.find(exchange => exchange.operationId === id)
+    const parts: Refund[] = refunds.filter(refund => refund.operationId === id)
     if (exchange) {
       const booked = bookedAs(order, exchange.at, id)
       const gone = exchange.from.flatMap(takeBack)
       const instead = bought(
         order,
         came.get(id) ?? [],
-        total(gone.map(own => own.kept)) + exchange.differenceMinor,
+        total(gone.map(entry => entry.kept)) + exchange.differenceMinor,
         booked,
       )
       held.push(...instead)
       entries.push(
-        ...gone.map(own => ({ ...own, ...booked, tickets: -1, kept: -own.kept, fee: -own.fee })),
+        ...gone.map(entry => ({ ...entry, ...booked, tickets: -1, kept: -entry.kept, fee: -entry.fee })),
         ...instead,
       )
     } else if (parts[0]) {
@@ -189,7 +189,7 @@ export function ticketEntries(order: Order): TicketEntry[] {
 export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
     ({ tickets, at }) =>
-      tickets < 0 || !order.payments.some(own => own.method === 'before' && !own.isDeposit && own.at === at),
+      tickets < 0 || !order.payments.some(payment => payment.method === 'before' && !payment.isDeposit && payment.at === at),
   )
 
 /** A season ticket's date counts under the name of its package. */

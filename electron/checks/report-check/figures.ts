@@ -114,7 +114,7 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
   const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
   for (const { order, entries } of paid) {
     for (const rate of new Set(entries.map(({ line }) => rateOf(order, line)))) {
-      const gross = total(entries.filter(({ line }) => rateOf(order, line) === rate).map(own => own.kept))
+      const gross = total(entries.filter(({ line }) => rateOf(order, line) === rate).map(entry => entry.kept))
       if (isOneRule) add('corrections', 'Tax, in what was kept', { amount: includedTax(gross, rate) })
     }
     for (const { line, kept, fee } of entries) {
@@ -161,7 +161,7 @@ function bookTaken(order: Order, books: Books): void {
     bookBusyHour(gross, booked, books)
   }
   const sold = bookedAs(order, settledAt)
-  take(order.totalMinor - total(exchanges.map(own => own.differenceMinor)), sold)
+  take(order.totalMinor - total(exchanges.map(exchange => exchange.differenceMinor)), sold)
   add('overview', '', { orders: Math.sign(order.lines.length) }, sold)
   if ((order.settledBy ?? order.terminalId) !== tillElsewhere)
     add('load', String(when(sold).hour), { orders: 1 }, sold)
@@ -188,7 +188,7 @@ function bookGivenBack(order: Order, books: Books): void {
   for (const refund of order.refunds) {
     const { status, amountMinor, at, dueSince, operationId } = refund
     // An exchange has lowered the takings already. While its money is due, they stay as they were.
-    const isExchange = order.exchanges?.some(own => own.operationId === operationId)
+    const isExchange = order.exchanges?.some(exchange => exchange.operationId === operationId)
     const gross = isExchange ? amountMinor : 0
     if (status) book(order, bookedAs(order, dueSince ?? at, operationId), { gross, due: -amountMinor })
     if (status === 'due' || (isExchange && !status)) continue

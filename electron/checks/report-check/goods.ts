@@ -10,9 +10,9 @@ export function withoutGoods(order: Order): Order {
   const refunds = others.map((refund, n) => {
     const isOfStep = (operationId: string | undefined) => operationId === refund.operationId
     // A step that gives money back in several ways pays for the goods first.
-    const earlier = others.slice(0, n).filter(own => isOfStep(own.operationId))
+    const earlier = others.slice(0, n).filter(other => isOfStep(other.operationId))
     const leftMinor =
-      priceOf(goods.filter(line => isOfStep(line.returnedIn))) - total(earlier.map(own => own.amountMinor))
+      priceOf(goods.filter(line => isOfStep(line.returnedIn))) - total(earlier.map(item => item.amountMinor))
     return { ...refund, amountMinor: Math.max(0, refund.amountMinor - Math.max(0, leftMinor)) }
   })
   return { ...order, goods: [], totalMinor: order.totalMinor - priceOf(goods), refunds }
@@ -51,24 +51,24 @@ export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
   const entry = (booked: Booked, net: number) => ({ ...booked, what: 'deposits', pieces: 0, net })
   const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
-  const usedMinor = total(taken.map(own => own.amountMinor)) - total(returned.map(own => own.amountMinor))
+  const usedMinor = total(taken.map(payment => payment.amountMinor)) - total(returned.map(refund => refund.amountMinor))
   // Until it is paid back, the venue also holds what is due for goods.
   const forTickets = withoutGoods(order).refunds
   const forGoods = order.refunds
     .filter(({ isDeposit }) => !isDeposit)
-    .map((own, n) => ({ ...own, amountMinor: own.amountMinor - (forTickets[n]?.amountMinor ?? 0) }))
+    .map((refund, n) => ({ ...refund, amountMinor: refund.amountMinor - (forTickets[n]?.amountMinor ?? 0) }))
     .filter(({ status, amountMinor }) => status && amountMinor > 0)
   return [
-    ...forGoods.map(own => entry(bookedAs(order, own.dueSince ?? own.at, own.operationId), own.amountMinor)),
-    ...taken.map(own =>
+    ...forGoods.map(refund => entry(bookedAs(order, refund.dueSince ?? refund.at, refund.operationId), refund.amountMinor)),
+    ...taken.map(payment =>
       entry(
-        { ...bookedAs(order, own.at, own.takenIn), ...(own.method === 'before' && { shift: undefined }) },
-        own.amountMinor,
+        { ...bookedAs(order, payment.at, payment.takenIn), ...(payment.method === 'before' && { shift: undefined }) },
+        payment.amountMinor,
       ),
     ),
     ...[...returned, ...forGoods]
       .filter(({ status }) => status !== 'due')
-      .map(own => entry(paidOutAs(order, own), -own.amountMinor)),
+      .map(refund => entry(paidOutAs(order, refund), -refund.amountMinor)),
     ...(isPaid ? [entry(bookedAs(order, order.settledAt ?? order.startedAt), -usedMinor)] : []),
   ]
 }

@@ -72,17 +72,17 @@ export async function checkCopy(
     compared = compared.concat(await compare(copy, stored, scope, inScope(scope)))
   }
 
-  const differences = compared.filter(isWrong).map((own): Difference => ({ ...own, orders: [] }))
+  const differences = compared.filter(isWrong).map((figure): Difference => ({ ...figure, orders: [] }))
   for (const wrong of differences.slice(0, traced.differences)) {
-    const isIt = (own: Compared) =>
-      own.report === wrong.report && own.row === wrong.row && own.column === wrong.column
+    const isIt = (figure: Compared) =>
+      figure.report === wrong.report && figure.row === wrong.row && figure.column === wrong.column
     const causes = await causesAmong(inScope(wrong), traced.orders, async some => {
       await keepOnly(copy, all, some)
       return (await compare(copy, { ...stored, orders: some }, wrong, some)).filter(isIt).some(isWrong)
     })
     wrong.orders = causes.map(order => order.number)
   }
-  const ofCash = cash.filter(isWrong).map((own): Difference => ({ ...own, orders: [] }))
+  const ofCash = cash.filter(isWrong).map((figure): Difference => ({ ...figure, orders: [] }))
   return {
     orders: all.length,
     figures: compared.length + cash.length,
@@ -100,7 +100,7 @@ async function compare(
 ): Promise<Compared[]> {
   const lines = orders.flatMap(({ lines, exchanges = [] }) => [
     ...lines,
-    ...exchanges.flatMap(own => own.from),
+    ...exchanges.flatMap(exchange => exchange.from),
   ])
   const said = await reported(store, scope, [...new Set(lines.map(line => line.eventId))])
   const dayOf = ({ at, shift }: Dated) => shift?.day ?? dayName(momentOf(Date.parse(at)))

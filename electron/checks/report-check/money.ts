@@ -19,11 +19,11 @@ export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEnt
     (!isAllUnbooked || steps.some(step => step.at === at))
   const taken = payments.filter(({ status }) => status !== 'pending' && status !== 'declined')
   return [
-    ...taken.filter(isKnown).map(own => entry(own.corrected?.[0] ?? own, own.amountMinor)),
-    ...taken.flatMap(own => [...corrections(own, steps), ...paidBack(own, steps)]),
+    ...taken.filter(isKnown).map(payment => entry(payment.corrected?.[0] ?? payment, payment.amountMinor)),
+    ...taken.flatMap(payment => [...corrections(payment, steps), ...paidBack(payment, steps)]),
     ...refunds
-      .filter(own => own.status !== 'due' && isKnown(own))
-      .map(own => undone(entry(own, own.amountMinor))),
+      .filter(refund => refund.status !== 'due' && isKnown(refund))
+      .map(refund => undone(entry(refund, refund.amountMinor))),
   ]
 }
 
@@ -32,7 +32,7 @@ const entry = (
   amountMinor: number,
 ): MoneyEntry => ({ shift, method, minor: amountMinor + roundingMinor })
 
-const undone = (own: MoneyEntry): MoneyEntry => ({ ...own, minor: -own.minor })
+const undone = (entry: MoneyEntry): MoneyEntry => ({ ...entry, minor: -entry.minor })
 
 /** Each correction takes the payment out of one method and into the next, in the shift of its own step. */
 function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[] {

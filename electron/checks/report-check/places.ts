@@ -13,7 +13,7 @@ interface Offered {
 }
 
 const topOf = (types: readonly TicketType[]) =>
-  Math.max(0, ...types.flatMap(type => type.prices).map(own => Math.ceil(own.priceMinor / (own.party ?? 1))))
+  Math.max(0, ...types.flatMap(type => type.prices).map(price => Math.ceil(price.priceMinor / (price.party ?? 1))))
 
 /** Walks through an event's house seat by seat. */
 export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unusable }: Programme) {
@@ -21,14 +21,14 @@ export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unu
     .filter(type => type.eventId === eventId)
     .sort((one, other) => one.rank - other.rank || (one.name < other.name ? -1 : 1))
   const places = new Map<string, Offered>()
-  for (const area of areas.filter(own => own.eventId === eventId)) {
+  for (const area of areas.filter(area => area.eventId === eventId)) {
     if (area.kind === 'general-admission') {
       const topMinor = topOf(types.filter(({ sells }) => sells.by === 'area' && sells.areaId === area.areaId))
       const capacity = area.capacity - (area.withdrawn?.length ?? 0)
       places.set(area.areaId, { zone: area.name, topMinor, capacity })
       continue
     }
-    const section = sections.find(own => own.venueId === area.venueId && own.sectionId === area.sectionId)
+    const section = sections.find(section => section.venueId === area.venueId && section.sectionId === area.sectionId)
     for (const { slot, zone, insteadOf } of section?.rows.flatMap(row => row.seats) ?? []) {
       const selling = types.filter(({ sells }) => sells.by === 'zones' && sells.zones.includes(zone))
       const seat = { zone: selling[0]?.name ?? noZone, topMinor: topOf(selling), capacity: insteadOf ? 0 : 1 }

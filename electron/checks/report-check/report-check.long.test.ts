@@ -147,7 +147,7 @@ const expectFilesRight = async ({ store, revision }: Copy) => {
       const sumOf = (cell = '') =>
         total(lines.filter(cells => cells.includes(cell)).map(cells => Math.round(amountOf(cells) * 100)))
       for (const [journal] of lines) expect(sumOf(journal)).toBe(0)
-      for (const name of accountNames.filter(own => ![...taxed, 'tax'].includes(own)))
+      for (const name of accountNames.filter(accountName => ![...taxed, 'tax'].includes(accountName)))
         expect(sumOf(name), name).toBe(right(new RegExp(`^journal\t\\S+ ${name} `)))
       expect(sumOf('ticketsOwed')).toBe(0)
       expect(sumOf('tax') + right(/\ttax$/)).toBe(0)
@@ -206,7 +206,7 @@ it('names the order because of which a figure differs', async () => {
   await till.caughtUp()
   const orders: Order[] = []
   while (orders.length < 6) orders.push(await sellSome(till, random))
-  const order = orders.findLast(own => own.status === 'sold') as Order
+  const order = orders.findLast(order => order.status === 'sold') as Order
   // A refund without a ticket: the ticket-based reports miss it.
   const refund = {
     refundId: 'r',

@@ -24,7 +24,7 @@ export async function storedAt(connection: Connection, revision: number) {
     performances,
     users: await read(keyspace.user),
     orders: (await read(keyspace.order)).filter(order => order.status !== 'abandoned'),
-    productionIds: new Map(performances.map(own => [own.eventId, own.productionId])),
+    productionIds: new Map(performances.map(performance => [performance.eventId, performance.productionId])),
     movements: await read(keyspace.movement),
     closings: await read(keyspace.closing),
     drawers: await read(keyspace.drawer),

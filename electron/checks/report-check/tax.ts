@@ -11,14 +11,14 @@ export function taxFigures(orders: readonly Order[]): Figures {
   // Releases up to 0.4.0 rounded for each ticket.
   const isOneRule = paid.every(order => order.taxes.every(tax => tax.isOfTotal))
   for (const order of paid) {
-    const tickets = bookedEntries(withoutGoods(order)).map(own => ({
-      rate: rateOf(order, own.line),
-      net: own.kept,
+    const tickets = bookedEntries(withoutGoods(order)).map(entry => ({
+      rate: rateOf(order, entry.line),
+      net: entry.kept,
     }))
     const articles = goodsEntries(order).flatMap(({ rate, net }) => (rate === undefined ? [] : { rate, net }))
     for (const sold of [tickets, articles])
-      for (const rate of new Set(sold.map(own => own.rate))) {
-        const gross = total(sold.filter(own => own.rate === rate).map(own => own.net))
+      for (const rate of new Set(sold.map(sale => sale.rate))) {
+        const gross = total(sold.filter(sale => sale.rate === rate).map(sale => sale.net))
         const tax = includedTax(gross, rate)
         addTo(figures, 'tax', String(rate), { gross, ...(isOneRule && { tax, net: gross - tax }) })
       }

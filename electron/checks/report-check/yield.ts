@@ -57,7 +57,7 @@ function averagesOf(figures: Figures): [string, number][] {
     .filter(name => name.endsWith('\tcomps'))
     .map(name => {
       const beside = (column: string) => name.replace(/comps$/, column)
-      const [sold = 0, comps = 0, sales = 0] = ['sold', 'comps', 'sales'].map(own => figures.get(beside(own)))
+      const [sold = 0, comps = 0, sales = 0] = ['sold', 'comps', 'sales'].map(column => figures.get(beside(column)))
       return [beside('average'), sold === comps ? 0 : Math.round(sales / (sold - comps))]
     })
 }

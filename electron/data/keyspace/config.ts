@@ -40,9 +40,9 @@ export interface Setting<S extends z.ZodType> extends Omit<Aggregate<S, [string]
 function setting<S extends z.ZodType>(
   name: string,
   schema: S,
-  own: Pick<Traits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<z.output<S>>,
+  overrides: Pick<Traits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<z.output<S>>,
 ): Setting<S> {
-  const kind = aggregate('config', ['name'], schema, { kept: true, person: 'nobody', repeats: [], ...own })
+  const kind = aggregate('config', ['name'], schema, { kept: true, person: 'nobody', repeats: [], ...overrides })
   return { ...kind, key: () => kind.key(name) }
 }
 

@@ -26,7 +26,7 @@ export function placeAt(
   if (!area || slot >= area.capacity) return undefined
   if (area.kind === 'general-admission') {
     const plan = inventory.event && planOf(state, inventory.event.value)
-    const door = plan?.standing.find(own => own.areaId === areaId)?.door
+    const door = plan?.standing.find(area => area.areaId === areaId)?.door
     return { area, slot, placeLabel: area.name, door }
   }
   const found = kept?.section && seatsOf(kept.section).get(slot)

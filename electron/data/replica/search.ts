@@ -52,9 +52,9 @@ export function createEventSearch() {
       const hits = text.trim() === '' ? [] : search(text).filter(({ id }) => wanted.has(id))
       return Object.fromEntries(
         hits.flatMap(({ id, match }) => {
-          const inSight = Object.keys(match).filter(own => match[own]?.some(field => shown.has(field)))
+          const inSight = Object.keys(match).filter(term => match[term]?.some(field => shown.has(field)))
           const term = typedWords(text).find(
-            spelled => !inSight.some(own => spelled.some(word => own.startsWith(word))),
+            spelled => !inSight.some(term => spelled.some(word => term.startsWith(word))),
           )
           const { presenter, location, description } = state.inventories.get(id)?.event?.value ?? {}
           const parts = [presenter, location, ...(description?.split(/[.,;:!?–\n]+/) ?? [])]

@@ -4,14 +4,14 @@ import { append, type Row, typeOf } from './append'
 import { type Column, count, day, flag, instant, minor, optional, text } from './schema/column'
 
 /** Appends the values to a table of one column, and reads them back as DuckDB prints them. */
-async function through(own: Column, values: readonly unknown[], select = 'own::VARCHAR') {
+async function through(column: Column, values: readonly unknown[], select = 'own::VARCHAR') {
   const database = await DuckDBInstance.create(':memory:')
   onTestFinished(() => database.closeSync())
   const writer = await database.connect()
-  await writer.run(`CREATE TABLE rows (own ${typeOf(own.kind)})`)
+  await writer.run(`CREATE TABLE rows (own ${typeOf(column.kind)})`)
   await append(
     writer,
-    { name: 'rows', columns: { own } },
+    { name: 'rows', columns: { own: column } },
     values.map((value): Row => ({ own: value })),
   )
   return (await writer.runAndReadAll(`SELECT ${select} FROM rows ORDER BY rowid`)).getRows().flat()
@@ -33,7 +33,7 @@ it('keeps texts of every length and script, repeated or not, across chunks', asy
   expect(await through(text, values)).toEqual(values)
   // DuckDB compares short texts by their bytes in memory, so stray bytes would make equal ones differ.
   const isShort = "own IN ('a', 'Zoë')"
-  expect(await through(text, values, isShort)).toEqual(values.map(own => own === 'a' || own === 'Zoë'))
+  expect(await through(text, values, isShort)).toEqual(values.map(value => value === 'a' || value === 'Zoë'))
 })
 
 it('keeps numbers of either sign beyond 32 bits, days and instants', async () => {
@@ -49,7 +49,7 @@ it('keeps numbers of either sign beyond 32 bits, days and instants', async () =>
 
 it('makes a missing value NULL where that is allowed, and zero elsewhere', async () => {
   const values = Array.from({ length: 130 }, (_, n) => (n % 3 === 0 ? undefined : `a long text, number ${n}`))
-  expect(await through(optional(text), values)).toEqual(values.map(own => own ?? null))
+  expect(await through(optional(text), values)).toEqual(values.map(value => value ?? null))
   expect(await through(text, [undefined])).toEqual([''])
   expect(await through(flag, [true, undefined, false])).toEqual(['true', 'false', 'false'])
   expect(await through(optional(minor), [0, undefined])).toEqual(['0', null])

@@ -69,7 +69,7 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
 }
 
 function nameOf({ positionals: [asked, ...more] }: Invocation): ReportName {
-  const name = reportNames.find(own => own === asked)
+  const name = reportNames.find(reportName => reportName === asked)
   if (name === undefined || more.length > 0)
     throw new CommandFailure(`report takes one name: ${reportNames.join(', ')}.`, 2)
   return name

@@ -47,9 +47,9 @@ export async function shownOrder(
     returnedTickets: all.filter(line => !tickets.includes(line)),
     cancelledEventIds: eventIds.filter(isCancelled),
     postponedEventIds: eventIds.filter(isPostponed),
-    payments: order.payments.map(own => ({
-      ...withoutGiftCode(own),
-      method: knownWay(own.method === 'donation' ? 'other' : own.method),
+    payments: order.payments.map(payment => ({
+      ...withoutGiftCode(payment),
+      method: knownWay(payment.method === 'donation' ? 'other' : payment.method),
     })),
     refunds: order.refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
   }

@@ -37,7 +37,7 @@ function performanceOf(
 function dueBackOf({ replica }: Uses<'replica'>, order: Order): GuestOrder['dueBack'] {
   const cashMinor = dueBackMinor({
     payments: [],
-    refunds: order.refunds.filter(own => own.method === 'cash'),
+    refunds: order.refunds.filter(refund => refund.method === 'cash'),
   })
   const parts: GuestOrder['dueBack'] = [
     { way: 'counter', amountMinor: cashMinor },
@@ -52,8 +52,8 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
   const removed = order.cancelled?.flatMap(({ lines }) => lines) ?? []
   const all = [...order.lines, ...removed]
   const firsts = all.filter(line => all.find(({ eventId }) => eventId === line.eventId) === line)
-  const paid = order.refunds.filter(own => own.status !== 'due')
-  const givenBack = paid.filter(own => !paysOtherDate(order, own) && own.method !== 'donation')
+  const paid = order.refunds.filter(refund => refund.status !== 'due')
+  const givenBack = paid.filter(refund => !paysOtherDate(order, refund) && refund.method !== 'donation')
   return {
     reservedUntil: runsOutAt(order),
     depositMinor: order.status === 'reserved' ? depositedMinor(order) : 0,
@@ -67,10 +67,10 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
       ),
       ...removed,
     ],
-    newGiftMinor: givenBack.reduce((sum, own) => sum + (own.newGiftMinor ?? 0), 0),
+    newGiftMinor: givenBack.reduce((sum, refund) => sum + (refund.newGiftMinor ?? 0), 0),
     givenBackMinor: returnedMinor({ refunds: givenBack }),
     donatedMinor: donatedMinor(order),
-    otherDateMinor: returnedMinor({ refunds: paid.filter(own => paysOtherDate(order, own)) }),
+    otherDateMinor: returnedMinor({ refunds: paid.filter(refund => paysOtherDate(order, refund)) }),
     dueBack: dueBackOf(parts, order),
   }
 }

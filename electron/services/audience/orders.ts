@@ -65,7 +65,7 @@ export async function orderByCode(parts: AudienceParts, readings: readonly strin
 /** @throws Refusal `NOT_FOUND`, `LOCKED_AFTER_RESTORE` */
 export async function orderByCard(parts: AudienceParts, number: string, lastFour: string): Promise<Order> {
   const order = await withNumber(parts, number)
-  if (order?.payments.some(own => own.status === 'captured' && own.cardLastFour === lastFour))
+  if (order?.payments.some(payment => payment.status === 'captured' && payment.cardLastFour === lastFour))
     return unlessLocked(parts, order)
   throw unknown()
 }

@@ -52,7 +52,7 @@ function withDoorCodes({ paper }: AudienceParts, order: Order, shown: GuestOrder
 }
 
 /** A customer's orders and tickets. @param own reads the orders that the visit's customer may see */
-export function createPurchases(parts: AudienceParts, visit: Visit, own: () => Promise<Order[]>) {
+export function createPurchases(parts: AudienceParts, visit: Visit, readOrders: () => Promise<Order[]>) {
   function purchase(order: Order) {
     const shown = shownOrder(parts, order)
     return {
@@ -64,7 +64,7 @@ export function createPurchases(parts: AudienceParts, visit: Visit, own: () => P
 
   return {
     purchases: async () => ({
-      orders: (await own())
+      orders: (await readOrders())
         .filter(({ lines }) => lines.length > 0)
         // A basket whose card was declined is no purchase.
         .filter(({ status, reservedUntil, invoice }) => status !== 'released' || reservedUntil || invoice)
@@ -75,7 +75,7 @@ export function createPurchases(parts: AudienceParts, visit: Visit, own: () => P
     mailOrder: ({ operationId, number }: Input<'audience', 'mailOrder'>) =>
       visit.inTurn(`mail ${number}`, async () => {
         const order = found(
-          (await own()).find(one => one.number === number),
+          (await readOrders()).find(one => one.number === number),
           'order',
           number,
         )

@@ -10,12 +10,12 @@ export const lastVerified = (backup: Parameters<typeof setting.encode>[0]): Op =
   put(key, setting.encode(backup))
 
 /** @param own the folder's backups of this venue, the newest first */
-export function lastVerifiedIn(folder: string, own: readonly Backup[]) {
-  const last = own.find(({ found }) => found?.violations === 0)
+export function lastVerifiedIn(folder: string, backups: readonly Backup[]) {
+  const last = backups.find(({ found }) => found?.violations === 0)
   if (!last?.found) return undefined
   const { takenAt, terminalId, bytes } = last
   const { revision, keys } = last.found
-  return { takenAt, terminalId, folder, revision, bytes, keys, oldestAt: own.at(-1)?.takenAt }
+  return { takenAt, terminalId, folder, revision, bytes, keys, oldestAt: backups.at(-1)?.takenAt }
 }
 
 /**

@@ -94,8 +94,8 @@ async function carryOut(
   // The audit of an older till would ask for the records of the lost steps, and would name another seller.
   const isRaised = reaches(replica.state, formatVersions.changes)
   const cards = isRaised ? lostCards(replica.state, plan) : []
-  const decisions = plan.records.map((own, n) =>
-    decided(own, { ...settled, ...(n === 0 && cards.length > 0 && { cards }) }),
+  const decisions = plan.records.map((record, n) =>
+    decided(record, { ...settled, ...(n === 0 && cards.length > 0 && { cards }) }),
   )
   const lost = (isRaised ? lostSteps(plan) : []).map(step => ({
     ...step,

@@ -166,7 +166,7 @@ it('does not wait an hour after a backup whose check a power cut has ended', asy
   await backups.backUp('chief')
   expect(backups.state().nextAt).toBe('2026-11-20T19:01:00.000Z')
   const [{ name = '' } = {}] = backups.state().backups
-  for (const note of readdirSync(folder).filter(own => own !== name && own.startsWith(name)))
+  for (const note of readdirSync(folder).filter(file => file !== name && file.startsWith(name)))
     rmSync(join(folder, note))
   await backups.keepIn(folder)
   expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')

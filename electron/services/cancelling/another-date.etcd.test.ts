@@ -107,14 +107,14 @@ describe('another date', () => {
     expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
   })
 
-  it.each([0, 1])('gives the wheelchair place at seat %i to the guest who had one', async own => {
+  it.each([0, 1])('gives the wheelchair place at seat %i to the guest who had one', async wheelchairSlot => {
     const wheelchairAt = (at: number, beside: number) => (seat: Seat) =>
       seat.slot === at
         ? { kind: 'wheelchair' as const }
         : seat.slot === beside
           ? { kind: 'companion' as const, companionOf: at }
           : {}
-    await openHall(venue.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(own, 1 - own) })
+    await openHall(venue.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(wheelchairSlot, 1 - wheelchairSlot) })
     await till.caughtUp()
     const order = await sold('cash', [0, 1])
     await otherDate({ change: wheelchairAt(11, 10) })

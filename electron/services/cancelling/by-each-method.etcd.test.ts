@@ -49,7 +49,7 @@ it('gives each guest back what she paid by each method, however often her dates 
     const { orderId } = order
     const lostIn = lossesAt(order, await readEvent(till, eventId)).at(-1)?.operationId
     const toEventId = dates[dates.indexOf(eventId) + 1]
-    const isDue = order.refunds.some(own => own.operationId === lostIn && own.status === 'due')
+    const isDue = order.refunds.some(refund => refund.operationId === lostIn && refund.status === 'due')
     const choice = below(4)
     if (!lostIn || !isDue || choice === 0) return
     if (choice === 1 || !toEventId) await selling.paidBack(cashier, { orderId, operationId: newId() })
@@ -84,7 +84,7 @@ it('gives each guest back what she paid by each method, however often her dates 
 
   for (const { paid, orderIds } of all) {
     const refunds = (await Promise.all(orderIds.map(stored))).flatMap(order => order.refunds)
-    const back = (method: PaymentMethod) => amountOf(refunds.filter(own => own.method === method))
+    const back = (method: PaymentMethod) => amountOf(refunds.filter(refund => refund.method === method))
     expect({ cash: back('cash'), card: back('card') }).toEqual(paid)
   }
   expect(await checkFigures(venue.keys, quietLog)).toMatchObject({ differences: [] })

@@ -35,7 +35,7 @@ describe('a cancellation', () => {
     const shown = async () =>
       (await Promise.all(orders.map(rowOf))).map(
         row =>
-          `${row?.tickets} ${row?.state}: ${row?.money.map(own => `${own.amountMinor} ${own.method} ${own.state}`)}`,
+          `${row?.tickets} ${row?.state}: ${row?.money.map(refund => `${refund.amountMinor} ${refund.method} ${refund.state}`)}`,
       )
     expect(await shown()).toEqual([
       '2 has-tickets: 6000 cash taken',
@@ -91,13 +91,13 @@ describe('a cancellation', () => {
       eventId,
       operationId: newId(),
       reference: 'RUN 7',
-      orderIds: orders.map(own => own.orderId),
+      orderIds: orders.map(order => order.orderId),
     }
     await till.cancelling.paidByBank(till.seller, step)
     expect(await till.cancelling.paidByBank(till.seller, step)).toEqual({
       paidBefore: [orders[1].number, orders[2].number],
     })
-    expect((await Promise.all(orders.map(stored))).flatMap(own => own.refunds)).toMatchObject([
+    expect((await Promise.all(orders.map(stored))).flatMap(order => order.refunds)).toMatchObject([
       { status: 'paid', method: 'transfer', reference: 'RUN 7' },
       { status: 'paid', method: 'card' },
       { status: 'due', method: 'cash' },

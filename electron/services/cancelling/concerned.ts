@@ -65,7 +65,7 @@ export function createConcerned(
     // A blank may be typed in after the search.
     const manualTickets = await manualTicketOrderIds(connection, eventId)
     const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier, ...manualTickets]))
-    const rebookedIn = parties.flatMap(({ order }) => order.rebooked?.map(own => own.orderId) ?? [])
+    const rebookedIn = parties.flatMap(({ order }) => order.rebooked?.map(rebooking => rebooking.orderId) ?? [])
     const ended = (await readOrders(connection, rebookedIn)).filter(
       ({ order }) => keptLines(order).length === 0,
     )
@@ -75,7 +75,7 @@ export function createConcerned(
     const isSeatedHere = ({ order }: Party) =>
       order.blankOf === eventId &&
       order.lines.length === 0 &&
-      order.rebooked?.some(own => listedIds.has(own.orderId))
+      order.rebooked?.some(rebooking => listedIds.has(rebooking.orderId))
     const rows = await Promise.all(
       parties
         .filter(party => !isSeatedHere(party))
@@ -161,7 +161,7 @@ function rowOf(
   const isTypedLate = event.cancellation !== undefined && order.startedAt >= event.cancellation.at
   const keptTickets = isDoubleSale ? 1 : lines.length
   // Beside money that is due, a row does not count the tickets that were settled before.
-  const open = losses.filter(loss => loss.refunds.some(own => own.status === 'due'))
+  const open = losses.filter(loss => loss.refunds.some(refund => refund.status === 'due'))
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
@@ -191,8 +191,8 @@ function rowOf(
     orderId: order.orderId,
     number: order.number,
     ...(order.elsewhere && {
-      oldCodes: [order.elsewhere.number, ...order.elsewhere.tickets.map(own => own.code)].flatMap(
-        own => own ?? [],
+      oldCodes: [order.elsewhere.number, ...order.elsewhere.tickets.map(ticket => ticket.code)].flatMap(
+        code => code ?? [],
       ),
     }),
     name,
@@ -226,7 +226,7 @@ const wasPaidAtWindow = (refund: Refund): boolean =>
 /** Whether the guest gave the tickets up, asked for a gift card, or fetched the money. */
 const hasChosen = (loss: Loss | undefined): boolean =>
   loss?.refunds.some(
-    own => (own.dueBy && own.method === 'gift') || own.postponedEventId || wasPaidAtWindow(own),
+    refund => (refund.dueBy && refund.method === 'gift') || refund.postponedEventId || wasPaidAtWindow(refund),
   ) ?? false
 
 /** Whoever kept some tickets must be told again of a second postponement, or of a cancellation. */
@@ -243,11 +243,11 @@ function wouldGetMinor({ order, lines }: Party): number {
 
 function paymentBy(order: Order, method: PaymentMethod) {
   const { payments, invoice } = order
-  const made = payments.filter(own => own.method === method && own.status === 'captured')
+  const made = payments.filter(payment => payment.method === method && payment.status === 'captured')
   return {
     paidAt: made[0]?.at,
-    reference: [...made.map(own => referenceOf(order, own)), invoice?.number].filter(Boolean).join(' / '),
-    cardLastFour: made.flatMap(own => own.cardLastFour ?? []).join(' / '),
+    reference: [...made.map(refund => referenceOf(order, refund)), invoice?.number].filter(Boolean).join(' / '),
+    cardLastFour: made.flatMap(refund => refund.cardLastFour ?? []).join(' / '),
   }
 }
 
@@ -257,11 +257,11 @@ function stateOf(
   money: MoneyPart[],
   endedIds: ReadonlySet<string>,
 ): ConcernedParty['state'] {
-  if (money.some(own => own.state === 'due')) return 'due'
+  if (money.some(refund => refund.state === 'due')) return 'due'
   if (lines.length > 0)
     return order.status === 'reserved' || order.status === 'paying' ? order.status : 'has-tickets'
   const others = losses.flatMap(loss => loss.rebookedIn ?? [])
   if (others.length > 0) return others.every(id => endedIds.has(id)) ? 'other-date-ended' : 'other-date'
   if (money.length === 0) return 'released'
-  return money.every(own => own.method === 'gift') ? 'gift-card' : 'paid-back'
+  return money.every(refund => refund.method === 'gift') ? 'gift-card' : 'paid-back'
 }

@@ -9,7 +9,7 @@ import { choose } from '../selling'
 /** The ticket type that sells such a ticket at another performance. */
 export const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
   (
-    [...ticketTypes.values()].find(own => own.value.name === line.ticketName) ??
+    [...ticketTypes.values()].find(ticketType => ticketType.value.name === line.ticketName) ??
     ticketTypes.get(line.ticketType)
   )?.value
 
@@ -17,7 +17,7 @@ export const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
 export function likePriceType(inventory: EventInventory, line: TicketLine): string {
   const { prices = [] } = likeType(inventory, line) ?? {}
   return (
-    prices.find(own => own.priceType === line.priceType) ??
+    prices.find(price => price.priceType === line.priceType) ??
     (line.oldPrice ? prices[0] : undefined) ??
     line
   ).priceType

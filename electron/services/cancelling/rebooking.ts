@@ -21,7 +21,7 @@ const reason = 'Instead of a performance that was called off'
 async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
   const [event, order] = await Promise.all([readEvent(parts, eventId), readOrder(parts.connection, orderId)])
   const loss = found(
-    lossesAt(order, event).find(own => own.operationId === lostIn),
+    lossesAt(order, event).find(loss => loss.operationId === lostIn),
     'order',
     order.number,
   )
@@ -69,7 +69,7 @@ export async function rebook(
   if (begun) return collected(begun, order)
 
   const to = found(
-    otherDatesOf(parts, event, order).find(own => own.event.eventId === toEventId),
+    otherDatesOf(parts, event, order).find(date => date.event.eventId === toEventId),
     'event',
     toEventId,
   )
@@ -89,7 +89,7 @@ export async function rebook(
     const costsMinor = selling.view(basket).totalMinor
     if (costsMinor > amountOf(loss.refunds)) throw new Refusal('NO_LIKE_PLACES', {})
     // What went back to a gift card earlier may have been spent since.
-    const dueMinor = amountOf(loss.refunds.filter(own => own.status === 'due'))
+    const dueMinor = amountOf(loss.refunds.filter(refund => refund.status === 'due'))
     await giftsSpent(connection, creditIn(order, lostIn, costsMinor - dueMinor), order.currency)
     const credited = await selling.beginRebooking(by, {
       orderId,
@@ -149,7 +149,7 @@ function creditIn(
   if (sumMinor <= 0) return [{ method: 'cash', amountMinor: 0, tenderedMinor: 0 }]
   let leftMinor = sumMinor
   return refunds
-    .filter(own => own.operationId === lostIn && own.method === 'gift')
+    .filter(refund => refund.operationId === lostIn && refund.method === 'gift')
     .sort((one, other) => Number(other.status === 'paid') - Number(one.status === 'paid'))
     .flatMap(({ reference: code = '', amountMinor: atMostMinor }) => {
       const amountMinor = Math.min(leftMinor, atMostMinor)

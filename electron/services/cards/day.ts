@@ -16,7 +16,7 @@ export const lastMovedAt = (entries: readonly Entry[]): number | undefined => op
 
 /** The reference of a charge that a reversal can undo: one of the same order and amount, and of the open day. */
 export function reversible(entries: readonly Entry[], { order, task: back }: Entry): string | undefined {
-  const day = openDay(entries).filter(own => own.order?.orderId === order?.orderId)
+  const day = openDay(entries).filter(entry => entry.order?.orderId === order?.orderId)
   return day
     .flatMap(({ task, outcome }) =>
       task.does === 'charge' && task.amountMinor === back.amountMinor && outcome?.is === 'done'

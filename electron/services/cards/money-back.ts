@@ -48,7 +48,7 @@ const recentMs = 5 * 60_000
 export function moneyBackIn(entries: readonly Entry[], nowMs: number): Pick<CardDesk, 'owed' | 'given'> {
   const last = entries.at(-1)
   const isGiven = last?.task.does === 'give-back' && isDone(last) && last.at > nowMs - recentMs
-  const owed = entries.filter(isOwed).map(own => ({ ...owedOf(own), cardLastFour: cardOf(entries, own) }))
+  const owed = entries.filter(isOwed).map(entry => ({ ...owedOf(entry), cardLastFour: cardOf(entries, entry) }))
   return { owed, ...(isGiven && { given: owedOf(last) }) }
 }
 

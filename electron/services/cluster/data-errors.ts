@@ -24,7 +24,7 @@ export function dataErrorsIn(
     checks.push({
       by: 'proof',
       at: integrityCheck.at,
-      count: Object.values(integrityCheck.found).reduce((sum, own) => sum + own, 0),
+      count: Object.values(integrityCheck.found).reduce((sum, count) => sum + count, 0),
     })
   const [latest] = checks.sort((one, other) => other.at.localeCompare(one.at))
   if (!latest?.count) return undefined

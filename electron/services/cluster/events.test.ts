@@ -30,7 +30,7 @@ it('says who leads now, who fell silent, and for how long', () => {
 it('tells of no short stop and no healed node on a full store, where the diary has the whole stop', () => {
   const changes = new Changes()
   const well = [node('a'), node('b')]
-  const full = well.map(own => ({ ...own, findings: [{ is: 'full' } as const] }))
+  const full = well.map(node => ({ ...node, findings: [{ is: 'full' } as const] }))
   const looks = [picture(well), picture(full), picture(full, 'lost'), picture(full), picture(well)]
   expect(looks.flatMap((look, n) => changes.since(look, n * 1_000))).toEqual([])
 })

@@ -33,7 +33,7 @@ export function enlargeQuota(options: WorkOptions): Work {
         nodes.stopNode(name)
         return nodes.startNode(name)
       }
-    const computer = nodeAgent?.state().house.computers.find(own => own.name === name)
+    const computer = nodeAgent?.state().house.computers.find(computer => computer.name === name)
     return nodeAgent && computer && (() => nodeAgent.ask('restartNode', computer.id))
   }
 

@@ -246,7 +246,7 @@ describe('a whole till whose event is shelved', () => {
         if (!isContractProcedure(procedure) || procedure['~orpc'].meta.writes || domain === 'session')
           continue
         const schema = procedure['~orpc'].inputSchema as z.ZodType | undefined
-        for (const input of inputs.filter(own => schema?.safeParse(own).success)) {
+        for (const input of inputs.filter(input => schema?.safeParse(input).success)) {
           asked++
           const answer = await answerOf(till.page, `${domain}.${name}`, input).catch(String)
           if (/shelved|INTERNAL/.test(JSON.stringify(answer) ?? '')) failed.push(`${domain}.${name}`)

@@ -21,9 +21,9 @@ export function createArticles(options: EditOptions): Service<'codes', 'setArtic
 
     async removeArticle(by, { operationId, articleId }) {
       await editRecord(options, { ...list, by, what: articleId, operationId }, stored => {
-        const gone = stored?.articles.find(own => own.articleId === articleId)
+        const gone = stored?.articles.find(article => article.articleId === articleId)
         if (!stored || !gone) return { value: stored }
-        const value = { ...stored, articles: stored.articles.filter(own => own !== gone) }
+        const value = { ...stored, articles: stored.articles.filter(article => article !== gone) }
         return { value, action: 'article-removed', detail: { name: gone.name } }
       })
     },

@@ -136,7 +136,7 @@ function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettin
 async function unused(connection: Connection, kind: CodeKind, wanted: string): Promise<Compare[]> {
   const { codes, revision } = await allCodes(connection, kind)
   const meant = joined(wanted)
-  const code = codes.find(own => joined(own) === meant)
+  const code = codes.find(code => joined(code) === meant)
   if (code !== undefined) throw new Refusal('CODE_TAKEN', { code })
   return [
     {

@@ -23,7 +23,7 @@ export async function storedCode(connection: Connection, kind: CodeKind, typed: 
   if (await connection.get(kind.key(typed))) return typed
   const meant = joined(typed)
   const [code = typed, another] = (await allCodes(connection, kind)).codes.filter(
-    own => joined(own) === meant,
+    code => joined(code) === meant,
   )
   return another === undefined ? code : typed
 }

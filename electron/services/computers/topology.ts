@@ -36,7 +36,7 @@ export function topologyOf(
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
     // The node agent knows only where it has heard the others.
     const address = at.addressNear?.(shared.computers.find(other => other.address)?.address)
-    const kept = shared.computers.map(own => (own.isThis ? { ...own, address } : own))
+    const kept = shared.computers.map(computer => (computer.isThis ? { ...computer, address } : computer))
     return {
       ...shared,
       computers: [...kept, ...apart.map(till => ({ ...till, isThroughFirst: true }))],

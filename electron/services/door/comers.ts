@@ -42,7 +42,7 @@ export const byName =
       const ticket =
         order &&
         [...order.tickets, ...standIn(order)].find(
-          own => own.eventId === eventId && own.ticketId === ticketId,
+          ticket => ticket.eventId === eventId && ticket.ticketId === ticketId,
         )
       if (!ticket) return { orderId, flaw: 'replaced' }
       const comer = { orderId, holds: { eventId, ticketId }, ticket, flaw: ticket.gone }
@@ -56,7 +56,7 @@ const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
 /** Sorts the tickets that one card stands for: first that of a performance which this door serves, and then the guest's next. */
 function byTurn(list: DoorList, eventId: string | undefined) {
   type Ticket = { eventId: string; gone?: string | undefined }
-  const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(own => own.eventId)
+  const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(performance => performance.eventId)
   const rankOf = (ticket: Ticket) => {
     const at = served.indexOf(ticket.eventId)
     if (at >= 0) return at + (ticket.gone ? served.length : 0)
@@ -91,7 +91,7 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
     const order = list.orders.get(orderId)
     const { card } =
       (holderId &&
-        order?.tickets.filter(own => own.card?.holderId === holderId).sort(byTurn(list, served))[0]) ||
+        order?.tickets.filter(ticket => ticket.card?.holderId === holderId).sort(byTurn(list, served))[0]) ||
       {}
     // An earlier card is an earlier paper of that ticket.
     const paper = card
@@ -126,7 +126,7 @@ function byOldCode(
   isFresh: boolean,
 ): Comer | undefined {
   const papers = [...list.orders.values()].flatMap(order =>
-    (order.oldPapers ?? []).map(own => ({ ...own, order })),
+    (order.oldPapers ?? []).map(oldPaper => ({ ...oldPaper, order })),
   )
   for (const reading of readings) {
     const [first] = ticketsWithCode(papers, reading)
@@ -150,7 +150,7 @@ function byOldCode(
     const holds = { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper }
     const companions = !gone
       ? order.tickets.filter(
-          own => own.partyCode === code && own.eventId === eventId && !own.gone && own !== ticket,
+          other => other.partyCode === code && other.eventId === eventId && !other.gone && other !== ticket,
         )
       : undefined
     const comer: Comer = {
@@ -188,7 +188,7 @@ function byNumber(
   const [old] = numbered
     .flatMap(order => order.tickets.map(ticket => ({ ...ticket, order })))
     .sort(byTurn(list, served))
-  if (new Set(numbered.map(own => own.name)).size > 1) return { flaw: 'receipt' }
+  if (new Set(numbered.map(ticket => ticket.name)).size > 1) return { flaw: 'receipt' }
   const order = orders.find(({ number }) => numbers.includes(number)) ?? old?.order
   if (!order) return { flaw: 'unreadable', unknown: readings, codeId: strayCodeId(readings[0] ?? '') }
   return { orderId: order.orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }

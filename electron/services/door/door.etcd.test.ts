@@ -21,9 +21,9 @@ import { headsAt, tallyOf } from './views'
 let till: TestTerminal
 let signer: Signer
 const { venue, place, codeOf, step, refund, reprint, entries, resultOf, rules, exceptions, doorAt } =
-  doorVenueForEachTest((own, signing) => {
+  doorVenueForEachTest((terminal, signing) => {
     signer = signing
-    till = own
+    till = terminal
   })
 const { eventId } = smallVenue
 const hourMs = 3_600_000

@@ -42,7 +42,7 @@ export function entriesRoutes(
       prices: [...names].map(([priceType, name]) => ({
         priceType,
         name,
-        question: list.house.questions.find(own => own.priceType === priceType)?.question ?? '',
+        question: list.house.questions.find(question => question.priceType === priceType)?.question ?? '',
       })),
     }
   }
@@ -88,7 +88,7 @@ export async function admitSale(
   if (!choice?.admitsSales || isUnattended || !hasValidTickets(order)) return
   // Neither guest stands at this till.
   if (order.isForCollection || order.blank) return
-  const step = order.steps?.findLast(own => own.operationId === operationId)
+  const step = order.steps?.findLast(step => step.operationId === operationId)
   if (operationId && !isAction(step?.action, 'sale', 'card-charged', 'card-replaced')) return
   const { orderId } = order
   const listed = listedOrder(order, list.orders.get(orderId)?.name)

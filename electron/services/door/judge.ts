@@ -128,7 +128,7 @@ function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: 
   // A reservation can still be paid before its own night.
   const bar = flaw === 'unpaid' ? undefined : flaw
   if (!performance) {
-    const past = list.orders.get(orderId)?.soldFor?.find(own => own.eventId === holds.eventId)
+    const past = list.orders.get(orderId)?.soldFor?.find(date => date.eventId === holds.eventId)
     return {
       result: past?.isCancelled ? 'cancelled' : ((ticket && bar) ?? 'other-performance'),
       performance: past,

@@ -107,7 +107,7 @@ it.each([true, false])(
     expect(await usedTickets(atNoon, await readOrder(venue.keys, orderId))).toHaveLength(1)
     const { parties } = await door.routes.find({ text: 'stray' })
     expect(parties).toMatchObject([{ eventId: 'later', tickets: [{ used: {} }] }])
-    const who = { orderId, eventId: 'later', ticketIds: parties[0]?.tickets.map(own => own.ticketId) ?? [] }
+    const who = { orderId, eventId: 'later', ticketIds: parties[0]?.tickets.map(ticket => ticket.ticketId) ?? [] }
     await door.decide(
       { scanId: newId(), way: 'out', how: 'name', by: undefined, eventId },
       byName(door.list, who),

@@ -9,8 +9,8 @@ import { smallVenue } from '../../tools/testing/venue'
 import { tallyOf } from './views'
 
 let till: TestTerminal
-const { venue, codeOf, refund, resultOf, rules, exceptions, doorAt } = doorVenueForEachTest(own => {
-  till = own
+const { venue, codeOf, refund, resultOf, rules, exceptions, doorAt } = doorVenueForEachTest(terminal => {
+  till = terminal
 })
 const { eventId } = smallVenue
 const hourMs = 3_600_000

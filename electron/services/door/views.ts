@@ -25,7 +25,7 @@ const partiesShown = 20
 const fewestLetters = 3
 
 export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: { eventId: string }): ListedTicket[] =>
-  tickets.filter(own => own.eventId === eventId && !own.gone)
+  tickets.filter(ticket => ticket.eventId === eventId && !ticket.gone)
 
 export function tallyOf({ list, own }: Knowledge, performances: readonly Performance[]): Tally {
   const tally = { sold: 0, came: 0, inside: 0 }
@@ -100,7 +100,7 @@ export function findParties(
   const seeks = seeker(text)
   const isNamed = ({ name, number, oldNumber = '', oldPapers = [] }: ListedOrder) =>
     (isAlsoCode && ticketsWithCode(oldPapers, text).length > 0) ||
-    [number, oldNumber].some(own => own && joined(own) === typed) ||
+    [number, oldNumber].some(candidate => candidate && joined(candidate) === typed) ||
     // An old number is found without its letters, too.
     (typed.length >= fewestLetters && oldNumber.replace(/^\D+/, '') === typed) ||
     isTypedNumber(text, number) ||

@@ -35,7 +35,7 @@ export async function activityOf(
       }),
     )
   const lastSales = rows.sort((one, other) => other.at.localeCompare(one.at)).slice(0, salesShown)
-  const newestOf = (orderId: string) => lastSales.find(own => own.orderId === orderId)
+  const newestOf = (orderId: string) => lastSales.find(lastSale => lastSale.orderId === orderId)
   for (const { order } of await readOrders(connection, mayOwe.filter(newestOf))) {
     const row = newestOf(order.orderId)
     if (row) row.dueMinor = dueBackMinor(order)

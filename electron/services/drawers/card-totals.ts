@@ -20,12 +20,12 @@ export async function cardsByTill(
   // A recovery has no posting if its shift was closed, and else has it at whichever till made it.
   const recovered = [...replica.state.lostSales.values()].flatMap(lost =>
     lost.currency === currency
-      ? (lost.settled?.cards ?? []).map(own => ({ ...own, orderId: lost.orderId }))
+      ? (lost.settled?.cards ?? []).map(card => ({ ...card, orderId: lost.orderId }))
       : [],
   )
   const paidEarly = new Set([...posted, ...recovered].filter(isEarly).map(({ orderId }) => orderId))
-  const counted = posted.filter(own =>
-    own.posting.corrects ? paidEarly.has(own.orderId) && isEarly(own.posting.corrects) : isEarly(own),
+  const counted = posted.filter(entry =>
+    entry.posting.corrects ? paidEarly.has(entry.orderId) && isEarly(entry.posting.corrects) : isEarly(entry),
   )
   const sums = new Map<string, CardSums>()
   function add(till: string, part: keyof CardSums, minor: number) {

@@ -109,7 +109,7 @@ async function readCashBook({ connection, replica, auditLog, terminalId, clock }
     ]
     const success = [
       put(seriesKey, series.encode(cash.series)),
-      ...cash.movements.map(own => put(movementKey(own), keyspace.movement.encode(own))),
+      ...cash.movements.map(movement => put(movementKey(movement), keyspace.movement.encode(movement))),
     ]
     for (const [number, own] of cash.drawers) {
       if (isDeepStrictEqual(own, before.drawers.get(number))) continue

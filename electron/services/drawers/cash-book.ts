@@ -65,7 +65,7 @@ export class CashBook {
   /** Puts a tray into this till. The one that was in it is paused, unless its day is over. */
   putIn(shift: Shift): void {
     const { terminalId, today } = this.now
-    const before = [...this.drawers.values()].find(own => tillOf(own.shift) === terminalId)?.shift
+    const before = [...this.drawers.values()].find(drawer => tillOf(drawer.shift) === terminalId)?.shift
     if (before === shift) return
     if (before) this.takeOut(before, before.day < today ? 'counting' : 'paused')
     this.takeOut(shift, 'paused')

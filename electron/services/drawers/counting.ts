@@ -141,7 +141,7 @@ export function createCounting(options: DrawerOptions): Counting {
         .map(({ orderId }) => orderId)
       const openRefunds = await openRefundsOf([...records.mayOwe, ...outside])
       const withCash = report.sections.filter(
-        own => own.currency === shift.currency || own.expectedMinor !== 0,
+        section => section.currency === shift.currency || section.expectedMinor !== 0,
       )
       return {
         currencies: withCash.map(({ currency }) => currency),

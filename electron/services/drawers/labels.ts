@@ -9,7 +9,7 @@ export function labelsOf({ inventories }: ReplicaState, { sections }: ShiftRepor
     if (!inventory?.event) continue
     const { name, start } = inventory.event.value
     const prices = [...inventory.ticketTypes.values()].flatMap(({ value }) => value.prices)
-    const priceName = prices.find(own => own.priceType === priceType)?.name ?? priceType
+    const priceName = prices.find(price => price.priceType === priceType)?.name ?? priceType
     labels[eventId] = { name, start, prices: { ...labels[eventId]?.prices, [priceType]: priceName } }
   }
   return labels

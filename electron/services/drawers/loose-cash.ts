@@ -29,7 +29,7 @@ export const createLooseCash = (options: DrawerOptions): Service<'drawers', 'tak
       const shift = cash.shift(mark)
       requireReach(by, shift, options.terminalId)
       const loose = await readLooseCash(options.connection, shift, revision)
-      if (loose.find(own => own.till === till && own.currency === currency)?.amountMinor !== amountMinor)
+      if (loose.find(cash => cash.till === till && cash.currency === currency)?.amountMinor !== amountMinor)
         throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.drawers() })
       const { drawer, day } = shift
       const movement = cash.move(

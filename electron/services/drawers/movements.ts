@@ -103,7 +103,7 @@ export function createMovements(
         const kvs = await readDays(connection, keyspace.movement, [day, day], revision)
         const sameDay = kvs.map(keyspace.movement.read)
         const wrong = found(
-          sameDay.find(own => own.number === number),
+          sameDay.find(movement => movement.number === number),
           'movement',
           String(number),
         )
@@ -147,7 +147,7 @@ export async function requireHeld(
   const { shift, rest }: Partial<Drawer> = kv ? keyspace.drawer.read(kv) : {}
   const sections = shift && reportOf(shift, await readRecords(connection, shift)).sections
   const heldMinor = sections
-    ? sections.find(own => own.currency === currency)?.expectedMinor
+    ? sections.find(section => section.currency === currency)?.expectedMinor
     : rest?.[currency]
   if (amountMinor > (heldMinor ?? 0)) throw new Refusal('HOLDS_LESS', { isSafe: drawer === safe })
 }

@@ -77,7 +77,7 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
 
   const send = (count: ProvisionalCount) =>
     void untilAnswered(() => closeWith(count), { signal: closing.signal, evenRefused: true })
-      .then(() => (closing.signal.aborted ? undefined : keep(all => all.filter(own => own !== count))))
+      .then(() => (closing.signal.aborted ? undefined : keep(all => all.filter(other => other !== count))))
       .catch((error: unknown) => {
         if (closing.signal.aborted) return
         const fields = { 'event.action': 'count-failed', err: error }

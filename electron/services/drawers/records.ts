@@ -30,7 +30,7 @@ export async function readRecords(
     posted: records.flatMap(record =>
       record.posting?.shift?.number === shift.number ? postedIn(record) : [],
     ),
-    movements: moved.map(keyspace.movement.read).filter(own => movedInto(shift.number, own) !== 0),
+    movements: moved.map(keyspace.movement.read).filter(movement => movedInto(shift.number, movement) !== 0),
     mayOwe: records.filter(mayOweMoney).flatMap(({ subject }) => orderIdIn(subject) || []),
     openings: records.filter(({ action }) => isAction(action, 'drawer-opened')).length,
     invoices: records.flatMap(record => {

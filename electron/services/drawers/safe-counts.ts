@@ -19,7 +19,7 @@ export async function safeCountsOf(
   begunThen: readonly Closing[],
 ): Promise<{ day: string; closing: Closing }[]> {
   return [...(await lastBegunBefore(options, from)), ...begunThen.filter(isOfSafe)]
-    .map(own => ({ day: dayAt(options.replica.state, Date.parse(own.at)), closing: own }))
+    .map(closing => ({ day: dayAt(options.replica.state, Date.parse(closing.at)), closing: closing }))
     .filter(({ day }) => day >= from && day <= until)
 }
 

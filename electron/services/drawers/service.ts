@@ -80,7 +80,7 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
     spotCount: counting.spotCount,
     async count(by, step) {
       const { operationId, counted } = step
-      const waiting = provisional.list().find(own => own.shift.number === step.shift.number)
+      const waiting = provisional.list().find(count => count.shift.number === step.shift.number)
       if (waiting) return { is: 'provisional', count: waiting }
       try {
         await counting.record(by, step)
@@ -124,7 +124,7 @@ function stateOf(
   const { state } = replica
   const drawers = [...state.drawers.values()]
     .sort((one, other) => one.number - other.number)
-    .map(own => (own.shift ? { ...own, shift: markedIfRestored({ replica, terminalId }, own.shift) } : own))
+    .map(drawer => (drawer.shift ? { ...drawer, shift: markedIfRestored({ replica, terminalId }, drawer.shift) } : drawer))
   const series = keptOf(state, keyspace.series).get(seriesKey)
   return {
     rules: drawerRulesOf(state),

@@ -13,12 +13,12 @@ export interface AgencyAt {
 /** The agencies that have a quota of a performance, or have had one. Of an unloaded event, only those whose quota was handed out, and without its places. */
 export function agenciesAt(state: ReplicaState, eventId: string): AgencyAt[] {
   const event = state.inventories.get(eventId)?.event?.value ?? {}
-  const lists = [...keptOf(state, keyspace.agencyList).values()].filter(own => own.eventId === eventId)
+  const lists = [...keptOf(state, keyspace.agencyList).values()].filter(list => list.eventId === eventId)
   const places = state.inventories.get(eventId)?.unloaded ? [] : heldPlaces(state, eventId)
-  const names = [...lists.map(own => own.agency), ...places.flatMap(({ why }) => agencyOf(why, event) ?? [])]
+  const names = [...lists.map(list => list.agency), ...places.flatMap(({ why }) => agencyOf(why, event) ?? [])]
   return [...new Set(names)].map(agency => ({
     agency,
     held: places.filter(({ why }) => agencyOf(why, event) === agency),
-    isFinal: lists.some(own => own.agency === agency && own.isFinal),
+    isFinal: lists.some(list => list.agency === agency && list.isFinal),
   }))
 }

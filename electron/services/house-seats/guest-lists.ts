@@ -143,7 +143,7 @@ function ticketFor({ replica: { state }, clock }: Options, place: Place) {
   const event = found(state.inventories.get(place.eventId)?.event, 'event', place.eventId).value
   const types = typesSelling(state, place)
   const { type, prices } = found(
-    types.find(own => !whyNotOnSale(event, own, clock.now())) ?? types[0],
+    types.find(type => !whyNotOnSale(event, type, clock.now())) ?? types[0],
     'ticket type',
     place.areaId,
   )

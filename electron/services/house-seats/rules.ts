@@ -32,10 +32,10 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
         if (alike) alike.push(place)
         else byTerms.set(terms, [place])
       }
-      const holds = [...byTerms.values()].map(own => ({
-        why: own[0].why,
-        ranges: rangesOf(own),
-        due: rangesOf(own.filter(place => due.has(place))),
+      const holds = [...byTerms.values()].map(group => ({
+        why: group[0].why,
+        ranges: rangesOf(group),
+        due: rangesOf(group.filter(place => due.has(place))),
       }))
       const awaited = agenciesAt(state, eventId).flatMap(({ agency, isFinal }) => (isFinal ? [] : agency))
       return {

@@ -29,8 +29,8 @@ export function seatGuests<Place extends Own, Own>(
 ): { places: Place[]; isApart: boolean }[] {
   const left = stretches.map(stretch => [...stretch])
   const joined = guests.map(({ count, beside }) => {
-    const touches = (place: Place | undefined) => place && beside.some(own => areNeighbours(own, place))
-    const stretch = left.find(own => own.length >= count && (touches(own[0]) || touches(own.at(-1))))
+    const touches = (place: Place | undefined) => place && beside.some(other => areNeighbours(other, place))
+    const stretch = left.find(run => run.length >= count && (touches(run[0]) || touches(run.at(-1))))
     return stretch?.splice(touches(stretch[0]) ? 0 : -count, count)
   })
   const others = seatParties(

@@ -26,13 +26,13 @@ const keysAtOnce = 100
 /** What an agency has yet to refund of an order for this performance. */
 const dueAt = (order: Order, event: Event | undefined): Refund[] =>
   dueFromAgency(order).filter(
-    own => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(own)),
+    refund => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(refund)),
   )
 
 /** Whether an exchange has brought tickets of an order to this performance, or taken them to another. */
 const hasChangedDate = ({ exchanges = [] }: Order, eventId: string): boolean =>
   exchanges.some(({ from, to }) => {
-    const [left, came] = [from, to].map(places => places.filter(own => own.eventId === eventId).length)
+    const [left, came] = [from, to].map(places => places.filter(place => place.eventId === eventId).length)
     return left !== came
   })
 
@@ -92,7 +92,7 @@ export function createQuotas(
         const owing = new Set(
           due.flatMap(order => (dueAt(order, event).length > 0 && order.elsewhere?.agency) || []),
         )
-        const others = [...owing].filter(name => listed.every(own => own.agency !== name))
+        const others = [...owing].filter(name => listed.every(entry => entry.agency !== name))
         return [...listed, ...others.map(agency => ({ agency, held: [], isFinal: true }))]
       }
       const quotas = [...state.inventories.keys()].flatMap(eventId =>
@@ -129,7 +129,7 @@ export function createQuotas(
 
     async statement({ agency }) {
       const orders = (await readImported(parts)).map(({ value }) => value)
-      return { rows: orders.filter(own => own.elsewhere?.agency === agency).flatMap(statementOf) }
+      return { rows: orders.filter(order => order.elsewhere?.agency === agency).flatMap(statementOf) }
     },
 
     async handOutQuota(by, { agency }) {
@@ -139,7 +139,7 @@ export function createQuotas(
         .flatMap(({ event }) => event?.value ?? [])
         .filter(isAhead)
       for (const { eventId, currency } of events.sort((a, b) => a.start.localeCompare(b.start))) {
-        const held = agenciesAt(state, eventId).find(own => own.agency === agency)?.held ?? []
+        const held = agenciesAt(state, eventId).find(entry => entry.agency === agency)?.held ?? []
         if (held.length > 0) await note(by, eventId, agency, false)
         for (const place of held) {
           const { name: priceName, priceMinor = 0 } = typesSelling(state, place)[0]?.prices[0] ?? {}
@@ -165,7 +165,7 @@ export function createQuotas(
         remove(keyspace.lent.prefix() + key.slice(keyspace.claim.prefix().length)),
       )
       while (ops.length > 0) await connection.txn({ compare: [], success: ops.splice(0, keysAtOnce) })
-      const held = agenciesAt(replica.state, eventId).find(own => own.agency === agency)?.held ?? []
+      const held = agenciesAt(replica.state, eventId).find(entry => entry.agency === agency)?.held ?? []
       for (let from = 0; from < held.length; from += blockedAtOnce) {
         const ranges = rangesOf(held.slice(from, from + blockedAtOnce))
         await selling.blocks.unblock(by, { operationId: `${operationId}.${from}`, eventId, ranges })
@@ -176,7 +176,7 @@ export function createQuotas(
       const event = found((await caughtUp(parts)).inventories.get(eventId)?.event, 'event', eventId).value
       for (const { value: order } of await readImported(parts)) {
         const { orderId, elsewhere } = order
-        const lostIn = dueAt(order, event).map(own => own.operationId)
+        const lostIn = dueAt(order, event).map(refund => refund.operationId)
         if (elsewhere?.agency !== agency || lostIn.length === 0) continue
         await selling
           .paidByAgency(by, { orderId, operationId: `${orderId}.${operationId}`, lostIn })

@@ -36,7 +36,7 @@ it('mails reprinted tickets to their buyer, only a warning to a typed address, a
     Promise.all(
       provider.taken.map(async ({ to, source }) => {
         const { subject = '', text = '', attachments } = await PostalMime.parse(source)
-        return { to, subject, text: text.replace(/\s+/g, ' '), files: attachments.map(own => own.mimeType) }
+        return { to, subject, text: text.replace(/\s+/g, ' '), files: attachments.map(attachment => attachment.mimeType) }
       }),
     )
   const letter = (to: string, subject: string, says: string, files: string[]) => ({

@@ -46,7 +46,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
   }
 
   async function after({ order, operationId, swapped = [] }: DoneStep) {
-    const step = order.steps?.find(own => own.operationId === operationId)
+    const step = order.steps?.find(step => step.operationId === operationId)
     if (!step || !settingOf(replica.state, 'mail')) return
     const replaces = (['reprint', 'exchange', 'swap'] as const).some(name => isAction(step.action, name))
     if (!replaces && !isReleasedByVenue(step)) return

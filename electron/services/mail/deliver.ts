@@ -84,9 +84,9 @@ function waitingAfter(problem: MailProblem, message: StoredMail, nowMs: number, 
   return waiting(message, nowMs, pauseMs(message.tries) + (cause === 'sender' ? stopMs : 0), problem)
 }
 
-async function attempt(courier: Courier, server: Server, own: Found, reader: Addressee): Promise<End> {
+async function attempt(courier: Courier, server: Server, mail: Found, reader: Addressee): Promise<End> {
   const { connection, replica, clock, writers } = courier
-  const { value: message } = own
+  const { value: message } = mail
   if (!reader.address) return { state: 'dropped', problem: { cause: 'no-address' } }
   const letter = await writers.find(({ kind }) => kind === message.kind)?.write(message.data, reader)
   if (!letter) return { state: 'dropped', problem: { cause: 'outdated' } }
@@ -98,7 +98,7 @@ async function attempt(courier: Courier, server: Server, own: Found, reader: Add
     content: () => compose(letter, { ...envelope, nowMs: clock.now() }),
     async beforeEnd() {
       const sending = { ...message, state: 'sending' as const, dueAt: instantAt(clock.now() + turnMs) }
-      if (!(await replaceMail(connection, own, sending))) throw new Error('The message was changed meanwhile')
+      if (!(await replaceMail(connection, mail, sending))) throw new Error('The message was changed meanwhile')
     },
   })
 }

@@ -39,7 +39,7 @@ export async function typedMailsOf(
     const { results } = await connection.txn({ compare: [], success })
     for (const [n, orderId] of some.entries()) {
       // A copy that was withdrawn casts no doubt on the address that had the original.
-      const last = papersIn(rangeAt(results, n).kvs).find(own => own.problem?.cause !== 'withdrawn')
+      const last = papersIn(rangeAt(results, n).kvs).find(mail => mail.problem?.cause !== 'withdrawn')
       if (last?.address && !isInDoubt(last)) mails.set(orderId, last)
     }
   }

@@ -52,7 +52,7 @@ export function createCirculars(options: CircularOptions): Circulars {
           .sort((a, b) => Number(!a.phone) - Number(!b.phone)),
         blank: await manualTicketLetter(event),
         earlier: [...keptOf(replica.state, keyspace.circular).values()]
-          .filter(own => own.eventId === eventId)
+          .filter(circular => circular.eventId === eventId)
           .sort((a, b) => b.at.localeCompare(a.at)),
       }
     },

@@ -57,7 +57,7 @@ export async function newsLetter(
   const invoiced = pieces.flatMap(piece =>
     piece.orders.filter(order => order.invoice && isLessenedBy(piece.told, order)),
   )
-  const correctedInvoices = [...new Set(invoiced.map(own => own.orderId))]
+  const correctedInvoices = [...new Set(invoiced.map(order => order.orderId))]
   const attachments = async () =>
     letterParts(sources, reader).calendars(isForGuests(told) ? [told.eventId] : [])
   const foot =

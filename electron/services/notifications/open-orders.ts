@@ -52,7 +52,7 @@ export function followOpenOrders({ connection, replica }: Uses<'connection' | 'r
 
   const remind = async (username: string, reminders: Reminder[]) => {
     const causes = reminders.slice(0, causesAtOnce)
-    const isTold = await deliver({ username, causes, compare: causes.map(own => own.isUnchanged) })
+    const isTold = await deliver({ username, causes, compare: causes.map(cause => cause.isUnchanged) })
     for (const reminder of causes) reminder.isTold = isTold
     return isTold
   }
@@ -68,7 +68,7 @@ export function followOpenOrders({ connection, replica }: Uses<'connection' | 'r
         if (!own.isTold && own.lapsesMs > nowMs && own.dueMs <= nowMs + gatheredMs)
           byBuyer.set(own.buyer, [...(byBuyer.get(own.buyer) ?? []), own])
       await forAll(byBuyer, async ([buyer, near]) => {
-        const due = near.filter(own => isDue(replica.state, own, nowMs))
+        const due = near.filter(order => isDue(replica.state, order, nowMs))
         const goesAlong = ({ news: { is } }: Reminder) =>
           is !== 'card-pending' && due.some(({ news }) => news.is === is)
         return due.length === 0 || remind(buyer, [...new Set([...due, ...near.filter(goesAlong)])])

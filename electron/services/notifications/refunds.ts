@@ -17,7 +17,7 @@ export function refundedLines(order: Order, refundIds: readonly string[]): Ticke
   if (order.status === 'void') return order.lines
   const kept = keptLines(order)
   return order.refunds
-    .flatMap(own => (refundIds.includes(own.refundId) ? own.lines : []))
+    .flatMap(refund => (refundIds.includes(refund.refundId) ? refund.lines : []))
     .flatMap(place => order.lines.find(line => isSamePlace(line, place) && !kept.includes(line)) ?? [])
 }
 
@@ -29,14 +29,14 @@ const isToldWithCancellation = (order: Order, refund: Refund): boolean =>
 export function refundCauses(order: Order): TimedCause[] {
   const { orderId, number, currency } = order
   const refunds = order.refunds.filter(
-    own => own.amountMinor > 0 && !isToldWithCancellation(order, own) && !paysOtherDate(order, own),
+    refund => refund.amountMinor > 0 && !isToldWithCancellation(order, refund) && !paysOtherDate(order, refund),
   )
   return refunds.flatMap(first => {
     const isDue = first.status === 'due'
     const together = refunds.filter(({ at, status }) => at === first.at && (status === 'due') === isDue)
     if (first !== together[0]) return []
-    const refundIds = together.map(own => own.refundId)
-    const amountMinor = sum(together.map(own => own.amountMinor))
+    const refundIds = together.map(refund => refund.refundId)
+    const amountMinor = sum(together.map(refund => refund.amountMinor))
     return {
       id: `refunded.${orderId}.${Date.parse(first.at)}.${isDue ? 'due' : 'paid'}`,
       news: {
@@ -47,7 +47,7 @@ export function refundCauses(order: Order): TimedCause[] {
         amountMinor,
         currency,
         isDue,
-        ...(together.every(own => own.method === 'donation') && { isDonated: true }),
+        ...(together.every(refund => refund.method === 'donation') && { isDonated: true }),
       },
       dueMs: Date.parse(first.at) + (isDue ? payingOutMs : 0),
       lapsesMs: Date.parse(first.at) + freshForMs,
@@ -76,7 +76,7 @@ export function followRefunds({ connection, replica }: Uses<'connection' | 'repl
       }
       for (const [orderId, { order, causes }] of untold) {
         const left = causes.filter(({ dueMs }) => dueMs > nowMs)
-        for (const cause of causes.filter(own => isDue(replica.state, own, nowMs)))
+        for (const cause of causes.filter(cause => isDue(replica.state, cause, nowMs)))
           if (!(await forAll(await guestsOf(connection, [order]), guest => tell(guest, cause))))
             left.push(cause)
         if (left.length > 0) untold.set(orderId, { order, causes: left })

@@ -26,20 +26,20 @@ export function whatToDo(
   const { guestMailText: text, newsText, format } = catalogues[language]
   const { state } = sources.replica
   /** A shop took the order's money, so it is the one to give it back. */
-  const isPaidAtShop = (order: Order) => order.payments.some(own => hasKey(state, shopThatTook(order, own)))
+  const isPaidAtShop = (order: Order) => order.payments.some(payment => hasKey(state, shopThatTook(order, payment)))
   const money = ({ currency }: Order, refunds: readonly Pick<Refund, 'amountMinor'>[]) =>
-    format.formatMoney(sum(refunds.map(own => own.amountMinor)), currency)
+    format.formatMoney(sum(refunds.map(refund => refund.amountMinor)), currency)
   const ways = (order: Order, paid: readonly Refund[]) =>
-    paid.flatMap(own => {
-      const newGift = own.newGiftMinor
-        ? [text.newGift(money(order, [{ amountMinor: own.newGiftMinor }]))]
+    paid.flatMap(refund => {
+      const newGift = refund.newGiftMinor
+        ? [text.newGift(money(order, [{ amountMinor: refund.newGiftMinor }]))]
         : []
-      if (paysOtherDate(order, own)) return text.otherDate(money(order, [own]))
-      if (own.method === 'donation') return text.donated(money(order, [own]))
-      if (own.method === 'agency') return text.byAgency(money(order, [own]), order.sellerName)
+      if (paysOtherDate(order, refund)) return text.otherDate(money(order, [refund]))
+      if (refund.method === 'donation') return text.donated(money(order, [refund]))
+      if (refund.method === 'agency') return text.byAgency(money(order, [refund]), order.sellerName)
       // Of the refunds that share a new card, the first has its whole sum.
-      const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === own.reference)
-      return isOnNewCard ? newGift : text.ways[wayBack(own).method](money(order, [own]))
+      const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === refund.reference)
+      return isOnNewCard ? newGift : text.ways[wayBack(refund).method](money(order, [refund]))
     })
   const choices = (event: Event) =>
     text.choices[otherDatesOf(sources, event).length > 0 ? 'withDate' : 'withoutDate']
@@ -54,9 +54,9 @@ export function whatToDo(
     const refunds = lossesAt(order, event)
       .flatMap(loss => loss.refunds)
       .filter(isSomething)
-    const paid = refunds.filter(own => own.status !== 'due')
+    const paid = refunds.filter(refund => refund.status !== 'due')
     const due = [
-      ...refunds.filter(own => own.status === 'due'),
+      ...refunds.filter(refund => refund.status === 'due'),
       { amountMinor: kept.length > 0 ? calledOffMinor(order, kept) : 0 },
     ].filter(isSomething)
     const facts = paid.length > 0 ? [text.ofOrder(order.number, ways(order, paid).join(' '))] : []
@@ -65,7 +65,7 @@ export function whatToDo(
       ? text.depositStays(order.number, money(order, [deposit]))
       : text.nothingPaid(order.number)
     if (due.length === 0) return { facts: paid.length > 0 ? facts : [nothingDue] }
-    const byAgency = amountOf(dueFromAgency(order).filter(own => refunds.includes(own)))
+    const byAgency = amountOf(dueFromAgency(order).filter(refund => refunds.includes(refund)))
     if (byAgency === amountOf(due))
       return {
         facts: [...facts, text.ofOrder(order.number, text.byAgency(money(order, due), order.sellerName))],
@@ -79,7 +79,7 @@ export function whatToDo(
   function whatStays(order: Order, { eventId }: Event): string[] {
     const { number, invoice, cancelled = [] } = order
     const { season } =
-      [...order.lines, ...cancelled.flatMap(own => own.lines)].find(
+      [...order.lines, ...cancelled.flatMap(cancellation => cancellation.lines)].find(
         line => line.eventId === eventId && line.season,
       ) ?? {}
     const others = keptLines(order).filter(line => line.eventId !== eventId)
@@ -88,7 +88,7 @@ export function whatToDo(
       invoice?.cancelled && text.invoiceCancelled(invoice.number),
       others.length > 0 && text.othersStay(number, others.length),
       isOfSeason && order.status === 'sold' && text.seasonStays(season.name),
-    ].flatMap(own => own || [])
+    ].flatMap(sentence => sentence || [])
   }
 
   /** A start that was only corrected gives no right to the money. */
@@ -106,11 +106,11 @@ export function whatToDo(
   }
 
   function refunded(order: Order, { refundIds, isDue, isDonated }: NewsOf<'refunded'>): Told {
-    const refunds = order.refunds.filter(own => refundIds.includes(own.refundId))
-    const hasReturned = order.status === 'void' || refunds.some(own => own.lines.length > 0)
+    const refunds = order.refunds.filter(refund => refundIds.includes(refund.refundId))
+    const hasReturned = order.status === 'void' || refunds.some(refund => refund.lines.length > 0)
     const donations = (order.goods ?? [])
       .filter(
-        ({ kind, returnedIn }) => kind === 'donation' && refunds.some(own => own.operationId === returnedIn),
+        ({ kind, returnedIn }) => kind === 'donation' && refunds.some(refund => refund.operationId === returnedIn),
       )
       .map(({ priceMinor }) => ({ amountMinor: priceMinor }))
     const facts = [
@@ -120,11 +120,11 @@ export function whatToDo(
         : []),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
-    const byAgency = dueFromAgency(order).filter(own => refunds.includes(own))
+    const byAgency = dueFromAgency(order).filter(refund => refunds.includes(refund))
     if (isDue && byAgency.length === refunds.length)
       return { facts: [...facts, text.byAgency(money(order, byAgency), order.sellerName)] }
     const isShops = refunds
-      .map(own => shopThatPays(order, own))
+      .map(refund => shopThatPays(order, refund))
       .some(shop => (isDue ? hasKey(state, shop) : shop))
     return { facts, advice: isShops ? text.askShop : isDue ? text.askBoxOffice : undefined }
   }
@@ -149,8 +149,8 @@ export function whatToDo(
     return told.is === 'reseated' && order.status === 'sold' ? reseated(order, told) : []
   })
   // Each piece of advice stands once, after the orders that it is for.
-  return [...new Set(all.map(own => own.advice))].flatMap(advice => [
-    ...all.flatMap(own => (own.advice === advice ? own.facts : [])),
+  return [...new Set(all.map(item => item.advice))].flatMap(advice => [
+    ...all.flatMap(item => (item.advice === advice ? item.facts : [])),
     ...(advice ? [advice] : []),
   ])
 }

@@ -15,7 +15,7 @@ export async function calledOffIn(
   const losses: NonNullable<OrderView['losses']> = []
   const postponed: NonNullable<OrderView['postponed']> = []
   const tickets = [...order.lines, ...unplaced(order)]
-  for (const eventId of new Set([...tickets, ...(order.cancelled ?? [])].map(own => own.eventId))) {
+  for (const eventId of new Set([...tickets, ...(order.cancelled ?? [])].map(item => item.eventId))) {
     const event = replica.state.inventories.get(eventId)?.event?.value
     if (!event || !(event.cancellation || event.postponement || unplaced(order).length > 0)) continue
     const about = { eventId, name: event.name, start: event.start }
@@ -48,15 +48,15 @@ export async function calledOffIn(
  * The other dates that are on sale, the next first: of the same production, or of its name.
  * @param order if it is a blank without a place, the performance's own new date counts too, and comes first
  */
-export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, own: Event, order?: Order) {
+export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, original: Event, order?: Order) {
   const hadNoPlace = order !== undefined && unplaced(order).length > 0
   return [...replica.state.inventories.values()]
     .flatMap(inventory => (inventory.event ? [{ inventory, event: inventory.event.value }] : []))
-    .filter(({ event }) => productionOf(event) === productionOf(own) || event.name === own.name)
-    .filter(({ event }) => (hadNoPlace || event.eventId !== own.eventId) && event.currency === own.currency)
+    .filter(({ event }) => productionOf(event) === productionOf(original) || event.name === original.name)
+    .filter(({ event }) => (hadNoPlace || event.eventId !== original.eventId) && event.currency === original.currency)
     .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())
     .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
     .sort(
-      (one, other) => Number(other.event.eventId === own.eventId) - Number(one.event.eventId === own.eventId),
+      (one, other) => Number(other.event.eventId === original.eventId) - Number(one.event.eventId === original.eventId),
     )
 }

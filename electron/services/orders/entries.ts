@@ -90,7 +90,7 @@ async function entriesUnder({ connection }: Reading, prefixes: readonly string[]
 /** How many of a party have come to its performance. */
 export async function cameOf(reading: Reading, { order, lines }: Party): Promise<number> {
   const entries = await readEntries(reading, { ...order, lines })
-  return Math.min(lines.length, new Set(entries.map(own => `${own.eventId} ${own.ticketId}`)).size)
+  return Math.min(lines.length, new Set(entries.map(entry => `${entry.eventId} ${entry.ticketId}`)).size)
 }
 
 /** The tickets that somebody has come in with, also to another performance, and those that were refunded afterwards. */
@@ -99,8 +99,8 @@ export async function usedTickets(reading: Reading, order: Order): Promise<NonNu
   if (entries.length + strays.length === 0) return []
   return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }, n) => {
     const first =
-      entries.find(own => own.eventId === eventId && own.ticketId === ticketId) ??
-      strays.find(own => own.ticketId === strayTicketId(order.orderId, { eventId, ticketId }))
+      entries.find(entry => entry.eventId === eventId && entry.ticketId === ticketId) ??
+      strays.find(stray => stray.ticketId === strayTicketId(order.orderId, { eventId, ticketId }))
     const at = arrivalIn(first?.passages ?? [])?.at
     // The list begins with the order's own lines.
     const line = order.lines[n]

@@ -10,16 +10,16 @@ import { orderIn, orderKey } from './read'
  * that only carried the money over, so the earlier order's payments take that card's place.
  */
 export async function asFirstPaid(connection: Connection, order: Order): Promise<Order> {
-  const payments = await Promise.all(order.payments.map(own => paymentsBehind(connection, order, own)))
+  const payments = await Promise.all(order.payments.map(payment => paymentsBehind(connection, order, payment)))
   return { ...order, payments: payments.flat() }
 }
 
 async function paymentsBehind(connection: Connection, order: Order, payment: Payment): Promise<Payment[]> {
   const code = payment.method === 'gift' && payment.reference
   const earlier = code ? await orderOfCard(connection, code) : undefined
-  if (!earlier?.rebooked?.some(own => own.orderId === order.orderId)) return [payment]
-  const isOfCard = (own: Pick<Payment, 'method' | 'reference'>) =>
-    own.method === 'gift' && own.reference === code
+  if (!earlier?.rebooked?.some(rebooking => rebooking.orderId === order.orderId)) return [payment]
+  const isOfCard = (payment: Pick<Payment, 'method' | 'reference'>) =>
+    payment.method === 'gift' && payment.reference === code
   const carried = earlier.refunds
     .filter(isOfCard)
     .flatMap(({ dueBy, cameBefore, amountMinor }) =>
@@ -35,7 +35,7 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
   return carried.map(({ method, amountMinor: atMostMinor }) => {
     const amountMinor = Math.max(0, Math.min(leftMinor, atMostMinor))
     leftMinor -= amountMinor
-    const first = payments.find(own => own.method === method && own.status === 'captured')
+    const first = payments.find(payment => payment.method === method && payment.status === 'captured')
     const made = first ? { ...first, reference: referenceOf(earlier, first) } : payment
     return { ...made, method, amountMinor }
   })

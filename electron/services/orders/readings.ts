@@ -58,11 +58,11 @@ export const mentions = (text: string, { kind, n, terminal = '' }: Reading & { b
   (text.match(/[a-z]+\d+[-–][ri]?\d+/gi) ?? [])
     .flatMap(readingsOf)
     .some(
-      own =>
-        own.by === 'number' &&
-        own.kind === kind &&
-        own.n === n &&
-        terminalForm(own.terminal ?? '') === terminalForm(terminal),
+      reading =>
+        reading.by === 'number' &&
+        reading.kind === kind &&
+        reading.n === n &&
+        terminalForm(reading.terminal ?? '') === terminalForm(terminal),
     )
 
 /** A numeric row needs a separator before the seat: `123` is not row 12. */

@@ -84,7 +84,7 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   )
   const { parties } = await page.cancelling.concerned({ eventId })
   expect(
-    parties.find(own => own.orderId === order.orderId),
+    parties.find(party => party.orderId === order.orderId),
     'is in the house',
   ).toMatchObject({ knowsDate: true })
   const after = await readNow(keys, { names: ['attendance'], filter }, quietLog)
@@ -133,7 +133,7 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
   await page.events.cancel({ eventId })
   await expect
     .poll(async () =>
-      (await concerned()).parties.flatMap(own => own.money).filter(own => own.state === 'due'),
+      (await concerned()).parties.flatMap(party => party.money).filter(refund => refund.state === 'due'),
     )
     .toMatchObject(Array(4).fill({ method: 'cash', amountMinor: 40_00 }))
   const seats = (await told(page.packs.blanks({ eventId }))).blanks.map(own => own.placeLabel)
@@ -207,7 +207,7 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
   await expect.poll(listed).toEqual(Array(2).fill([1, 'due', 40_00]))
   const late = await enterManualTicket(page, 103, 'B 1')
   expect(late.isDueBack).toBe(true)
-  expect((await page.cancelling.concerned({ eventId })).parties.map(own => own.seats?.length)).toEqual([
+  expect((await page.cancelling.concerned({ eventId })).parties.map(party => party.seats?.length)).toEqual([
     1, 0, 1,
   ])
   expect(await viewOf(late.orderId)).toMatchObject({ losses: [{ isCancelled: true }] })
@@ -224,7 +224,7 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
 it('corrects a blank of a cancelled night, until its money has left', async () => {
   const { page } = till
   const step = ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() })
-  const owed = async () => (await page.cancelling.concerned({ eventId })).parties.flatMap(own => own.money)
+  const owed = async () => (await page.cancelling.concerned({ eventId })).parties.flatMap(party => party.money)
   const seated = await enterManualTicket(page, 101, 'A 1', 'card')
   await page.events.cancel({ eventId })
   await expect.poll(owed).toMatchObject([{ state: 'due' }])
@@ -255,7 +255,7 @@ it('counts one head for a blank that went out and in again, and was then correct
   await page.entries.setReentry({ eventId, isAllowed: true })
   await told(page.door.state(), ({ scansOut }) => scansOut)
   const { orderId } = await enterManualTicket(page, 101, 'A 1')
-  const found = async () => (await page.door.find({ text: 'blank' })).parties.map(own => own.orderId)
+  const found = async () => (await page.door.find({ text: 'blank' })).parties.map(party => party.orderId)
   await expect.poll(found).toEqual([orderId])
   for (const way of ['out', 'in'] as const)
     await page.door.admit({ orderId, eventId, ticketIds: ['hall.0'], scanId: newId(), way })

@@ -107,7 +107,7 @@ export function createPacks(parts: Parts) {
   async function stateOf(eventId: string): Promise<PackState> {
     const pack = await files.read(eventId)
     const tills = [...replica.state.terminals.values()].filter(({ hostedBy }) => !hostedBy)
-    const shared = [...rulesOf(parts).notWindows, ...(pack?.windows ?? []).map(own => own.terminalId)]
+    const shared = [...rulesOf(parts).notWindows, ...(pack?.windows ?? []).map(window => window.terminalId)]
     const leftOut = tills.filter(
       ({ terminalId: id }) => replica.state.presences.has(id) && !shared.includes(id),
     )

@@ -11,7 +11,7 @@ export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Prom
   const changed = new Set<string>()
   let pauseMs = pause.leastMs
   const stop = replica.onChange(({ anew, slots }) => {
-    for (const eventId of anew ? loadedEvents(replica.state).map(own => own.eventId) : slots.keys())
+    for (const eventId of anew ? loadedEvents(replica.state).map(event => event.eventId) : slots.keys())
       changed.add(eventId)
     if (changed.size > 0) striking.soon(pauseMs)
   })

@@ -63,21 +63,21 @@ export function attachPrinters(options: {
     }
     return last
   }
-  const ofRoll = (own: PrinterSettings): Known => {
-    const { key, printer } = rollPrinter(own)
+  const ofRoll = (settings: PrinterSettings): Known => {
+    const { key, printer } = rollPrinter(settings)
     const print: Outlet['print'] = (pieces, hooks) =>
       printer.print({
         ...hooks,
-        pieces: pieces.map(piece => async model => rollBytes(await piece.read(), widthOf(own, model))),
-        needsModel: needsModel(own),
+        pieces: pieces.map(piece => async model => rollBytes(await piece.read(), widthOf(settings, model))),
+        needsModel: needsModel(settings),
       })
-    const route = routeTo(own.address)
+    const route = routeTo(settings.address)
     return { key, print, look: printer.look, ...(route.kind === 'queue' && { name: route.name }) }
   }
-  const ofSystem = (own: InstalledPrinter): Known => ({
-    ...systemOutlet(own, options, label => labels.set(own.name, label)),
-    key: own.name,
-    name: own.name,
+  const ofSystem = (printer: InstalledPrinter): Known => ({
+    ...systemOutlet(printer, options, label => labels.set(printer.name, label)),
+    key: printer.name,
+    name: printer.name,
     needsDesktop: !printers,
   })
 
@@ -90,7 +90,7 @@ export function attachPrinters(options: {
       receipts: systemPrinter?.receipts ? ofSystem(systemPrinter.receipts) : roll,
     }
   }
-  const all = () => [...new Set(Object.values(outlets()))].filter(own => own !== undefined)
+  const all = () => [...new Set(Object.values(outlets()))].filter(outlet => outlet !== undefined)
   const stateOf = ({ key, needsDesktop }: Known) =>
     needsDesktop ? 'needs-desktop' : (states.get(key) ?? 'unknown')
 
@@ -144,7 +144,7 @@ export function attachPrinters(options: {
       for (let from = 0; from < pieces.length; ) {
         const outlet = targets[from]
         if (!outlet) throw new PrinterFailure('off')
-        const other = targets.findIndex((own, n) => n > from && own !== outlet)
+        const other = targets.findIndex((target, n) => n > from && target !== outlet)
         const to = other < 0 ? pieces.length : other
         await printOn(outlet, pieces.slice(from, to), from, hooks)
         from = to

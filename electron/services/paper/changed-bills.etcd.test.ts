@@ -33,7 +33,7 @@ it('corrects an invoice when one of its dates is cancelled, and mails it with th
     Promise.all(
       provider.taken.map(async ({ source }) => {
         const { text = '', attachments } = await PostalMime.parse(source)
-        return `${text.replace(/\s+/g, ' ')} ${attachments.map(own => own.filename)}`
+        return `${text.replace(/\s+/g, ' ')} ${attachments.map(attachment => attachment.filename)}`
       }),
     )
   const told = new RegExp(

@@ -64,7 +64,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
     if (is === 'z') return { is, closing: await drawers.closing({ shift }) }
     if (is === 'x') return { is, interim: await drawers.interim(by, { operationId, shift }) }
     const { provisional, currency } = drawers.state.state()
-    const count = provisional.find(own => own.shift.number === shift.number)
+    const count = provisional.find(count => count.shift.number === shift.number)
     return { is, count: found(count, 'shift', String(shift.number)), currency }
   }
 

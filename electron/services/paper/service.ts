@@ -192,7 +192,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       gifts: giftsOf(order),
       receipt: true,
       movesCash: order.payments.some(
-        own => own.method === 'cash' && own.status === 'captured' && !own.isDeposit,
+        payment => payment.method === 'cash' && payment.status === 'captured' && !payment.isDeposit,
       ),
     })
   }
@@ -224,7 +224,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       for (const { orderId, place } of swapped ?? []) {
         const papers = { jobId: `${orderId}.${operationId}`, receipt: false, movesCash: false }
         readOrder(connection, orderId)
-          .then(own => byItself(own, { ...papers, lines: linesAt(own, [place]) }))
+          .then(order => byItself(order, { ...papers, lines: linesAt(order, [place]) }))
           .catch((error: unknown) => notPrinted({ orderId }, error))
       }
     },

@@ -46,7 +46,7 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
     isSale: isAction(mark?.action, 'sale') && hasValidTickets(order),
     lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
     isDeposit: payments.some(({ takenIn }) => takenIn !== undefined),
-    isRefund: refunds.some(own => own.amountMinor > 0) && !isAction(mark?.action, 'exchange'),
+    isRefund: refunds.some(refund => refund.amountMinor > 0) && !isAction(mark?.action, 'exchange'),
     hasReceipt: money.length > 0,
     movesCash: money.some(({ method }) => method === 'cash'),
   }

@@ -190,7 +190,7 @@ it('hands an envelope out at one of two tills, and prints anew what has changed 
   await other.orders.refund({ ...step(moor), places: [place(1)], amountMinor: seatMinor })
   expect(await other.pickUps.markPrinted({ envelopes })).toEqual({ toDiscard: ['Max Moor'] })
 
-  const answers = await Promise.all([page, other].map(own => own.pickUps.handOut(step(abel))))
+  const answers = await Promise.all([page, other].map(client => client.pickUps.handOut(step(abel))))
   expect(answers.map(({ from }) => from).sort()).toEqual(['envelope', 'gone'])
   await other.paper.reprint({ ...step(young), places: [place(3)] })
   expect(await states()).toEqual(['collected', 'outdated', 'collected'])

@@ -114,7 +114,7 @@ function rowOf(
 ): PickUp {
   const { orderId, number, note, guestOf, currency, reservedUntil } = order
   const entries = state === 'reserved' && lines[0] ? waitingListAt(replica.state, lines[0].eventId) : []
-  const entry = entries.find(own => own.orderId === orderId)
+  const entry = entries.find(entry => entry.orderId === orderId)
   const event = replica.state.inventories.get(entry?.eventId ?? '')?.event?.value
   const told = (deed: Envelope['called']) =>
     deed && { at: deed.at, byName: replica.state.staff.get(deed.by)?.name ?? deed.by }

@@ -64,5 +64,5 @@ export function settlementsOf(closed: readonly Settlement[], ownIds: readonly st
   if (!first?.lines.every(line => ownIds.includes(line.eventId))) return []
   return closed
     .filter(({ number }) => number === first.number)
-    .map(own => ({ ...draft.parse(own), at: own.at }))
+    .map(settlement => ({ ...draft.parse(settlement), at: settlement.at }))
 }

@@ -31,9 +31,9 @@ export async function requireOwnEvents(
 }
 
 /** @throws Refusal `NOT_FOUND` */
-export const oneOf = (own: readonly Event[], eventId: string): Event =>
+export const oneOf = (events: readonly Event[], eventId: string): Event =>
   found(
-    own.find(event => event.eventId === eventId),
+    events.find(event => event.eventId === eventId),
     'event',
     eventId,
   )

@@ -44,7 +44,7 @@ async function closeUntil(options: Options, by: Actor, last: string): Promise<bo
   const { books, closedUntil, revision } = await readBooks(options, last)
   const months = new Set([...books.flatMap(({ rows }) => rows.map(([day]) => monthOf(String(day)))), last])
   let known = revision
-  for (const month of [...months].filter(own => own > closedUntil).sort()) {
+  for (const month of [...months].filter(month => month > closedUntil).sort()) {
     const own = books.map(book => ({
       ...book,
       rows: book.rows.filter(([day]) => monthOf(String(day)) === month),

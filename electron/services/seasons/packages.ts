@@ -23,7 +23,7 @@ export function createPackages(
   return {
     list: async () => ({
       packages: packagesIn(replica.state).sort((one, other) => one.name.localeCompare(other.name)),
-      priceTypes: settingOf(replica.state, 'priceTypes')?.types.map(own => own.priceType) ?? [],
+      priceTypes: settingOf(replica.state, 'priceTypes')?.types.map(type => type.priceType) ?? [],
     }),
     zones: async ({ eventIds }) => ({
       prices: commonPrices(replica.state, eventIds),
@@ -75,7 +75,7 @@ function commonPrices(state: ReplicaState, eventIds: readonly string[]) {
     if (types.length < nights.length) return []
     const kinds = new Map(
       types.flatMap(({ prices }) =>
-        prices.filter(isPaidByOne).map(own => [own.priceType, own.name] as const),
+        prices.filter(isPaidByOne).map(price => [price.priceType, price.name] as const),
       ),
     )
     return [...kinds].map(([priceType, priceName]) => {

@@ -14,7 +14,7 @@ export const packagesIn = (state: ReplicaState): Package[] => [...keptOf(state, 
 /** @throws Refusal `NOT_FOUND` */
 export const packageOf = (state: ReplicaState, packageId: string): Package =>
   found(
-    packagesIn(state).find(own => own.packageId === packageId),
+    packagesIn(state).find(pack => pack.packageId === packageId),
     'package',
     packageId,
   )

@@ -42,13 +42,13 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
       const has = heldBy.get(owner.key) ?? []
       const isRenewed = ({ usual }: Held) =>
         has.some(own => own.usual.season?.renews === usual.season?.holderId)
-      const [first, ...more] = renewableOf(owner).filter(own => !isRenewed(own))
+      const [first, ...more] = renewableOf(owner).filter(ticket => !isRenewed(ticket))
       if (!first || has.some(({ usual }) => !usual.season?.isRenewal)) return []
       const rest: Owner = { ...owner, held: [first, ...more] }
       if (has.length === 0) return rest
       // Whoever has paid for some seats may have missed the deadline for the others, or have got them since.
       const offer = await offerTo(parts, pack, owner)
-      return rest.held.some(own => offer.of(own) !== 'made') ? rest : []
+      return rest.held.some(ticket => offer.of(ticket) !== 'made') ? rest : []
     }),
   )
   const waiting = lacking.flat()
@@ -72,7 +72,7 @@ function boughtFewer(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
 /** Nobody has paid for these yet, so they give no right to the seats. */
 function onlyReserved(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
   const isRenewable = new Set(renewableOf(owner))
-  const held = owner.held.filter(own => !isRenewable.has(own))
+  const held = owner.held.filter(ticket => !isRenewable.has(ticket))
   if (!held[0] || now.some(({ key, held: has }) => key === owner.key && has.length >= owner.held.length))
     return []
   return { name: owner.name, orderId: held[0].order.orderId, seats: seatsOf(held), others: 0, why: 'unpaid' }

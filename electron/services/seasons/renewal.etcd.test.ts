@@ -48,7 +48,7 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   ]
   expect(told(foreseen)).toEqual(told(done))
   expect(done).toMatchObject({ held: 4, moved: [{ name: 'ben' }], owners: 3, unwritten: [{ name: 'ben' }] })
-  expect(done.notRenewed.map(own => `${own.name} ${own.why}`).sort()).toEqual([
+  expect(done.notRenewed.map(subscriber => `${subscriber.name} ${subscriber.why}`).sort()).toEqual([
     'eve no-seats',
     'undefined no-name',
     'undefined no-name',
@@ -56,7 +56,7 @@ it('reserves last season’s seats for their owners, and puts on sale what nobod
   expect(await renew()).toMatchObject({ held: 0, extended: 3 })
   const orderOf = async (name: string) => {
     const { subscribers } = await staff.seasons.subscribers({ packageId: 'next' })
-    return staff.orders.get({ orderId: subscribers.find(own => own.name === name)?.orderId ?? '' })
+    return staff.orders.get({ orderId: subscribers.find(subscriber => subscriber.name === name)?.orderId ?? '' })
   }
   const [ada, ben] = [await orderOf('ada'), await orderOf('ben')]
   expect(
@@ -127,9 +127,9 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
   expect(await renew(6)).toMatchObject({ held: 0, notRenewed: [] })
 
   const read = () => staff.seasons.subscribers({ packageId: 'next' })
-  const ada = async () => (await read()).subscribers.find(own => own.name === 'ada')
-  expect((await read()).subscribers.find(own => own.name === 'dan')).toMatchObject({ seatsOf: 'daniel' })
-  const order = () => ada().then(own => staff.orders.get({ orderId: own?.orderId ?? '' }))
+  const ada = async () => (await read()).subscribers.find(subscriber => subscriber.name === 'ada')
+  expect((await read()).subscribers.find(subscriber => subscriber.name === 'dan')).toMatchObject({ seatsOf: 'daniel' })
+  const order = () => ada().then(subscriber => staff.orders.get({ orderId: subscriber?.orderId ?? '' }))
   await staff.events.cancel({ eventId: 'next-2' })
   await expect.poll(async () => (await order()).lines.length).toBe(2)
   expect(await ada()).toMatchObject({ seats: ['Stalls, Row 1, seat 1'], otherSeats: [expect.anything()] })
@@ -152,7 +152,7 @@ it('lists who has bought fewer by herself, and names the seat that a subscriber 
     { name: 'carl', why: 'bought' },
   ])
   const ada = async () =>
-    (await staff.seasons.subscribers({ packageId: 'next' })).subscribers.filter(own => own.name === 'ada')
+    (await staff.seasons.subscribers({ packageId: 'next' })).subscribers.filter(subscriber => subscriber.name === 'ada')
   const order = await staff.orders.get({ orderId: (await ada())[0]?.orderId ?? '' })
   const without = next.map(eventId => ({ eventId, areaId: 'stalls', slot: 0 }))
   await staff.orders.changeReservation({ ...stepOn(order), without })
@@ -182,7 +182,7 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   await openPackage(staff, 'next', next, { follows: 'old' })
   await staff.seasons.renew({ packageId: 'next', until: inAnHour() })
   const read = () => staff.seasons.subscribers({ packageId: 'next' })
-  const [ada = '', ben = ''] = (await read()).subscribers.map(own => own.orderId)
+  const [ada = '', ben = ''] = (await read()).subscribers.map(subscriber => subscriber.orderId)
   const [places, orderId] = [next.map(eventId => ({ eventId, areaId: 'stalls', slot: 0 })), newId()]
   await staff.orders.splitReservation({ orderId: ada, places, newOrderId: orderId })
   await staff.orders.collect({ orderId, operationId: newId(), payments: cash(70_00) })
@@ -193,7 +193,7 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   await expect.poll(async () => (await staff.seasons.foresee({ packageId: 'next' })).held).toBe(3)
   const until = new Date(Date.now() + 9 * hourMs).toISOString()
   expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 3, extended: 0 })
-  const cleo = (await read()).subscribers.find(own => own.name === 'cleo')
+  const cleo = (await read()).subscribers.find(subscriber => subscriber.name === 'cleo')
   const { lines } = await staff.orders.get({ orderId: cleo?.orderId ?? '' })
   expect(new Set(lines.map(line => `${line.slot} ${line.season?.card}`))).toEqual(
     new Set(['8 1', '9 undefined']),

@@ -66,7 +66,7 @@ it('finds a seat by its name on another plan, and proposes the nearest seats for
     .poll(async () => (await staff.seasons.map(datesFor(requestOf()))).areas.stalls)
     .toBe('aaaaaaamaaaaaaaaaa')
   const best = await staff.seasons.propose(requestOf(undefined, ['adult', 'adult']))
-  expect(best.people.flatMap(own => own.oddNights)).toEqual([])
+  expect(best.people.flatMap(person => person.oddNights)).toEqual([])
   const { lines } = await sell(requestOf(7))
   expect(lines.map(line => line.placeLabel)).toEqual([
     lines[0]?.placeLabel,

@@ -11,9 +11,9 @@ const rows = [...'ABCD'].map((label, y) => {
   }
   return row
 })
-const seat = (name: string) => rows.flat().find(own => own.name === name)
+const seat = (name: string) => rows.flat().find(candidate => candidate.name === name)
 
-function seatsFor(own: string, taken: string): string {
+function seatsFor(usual: string, taken: string): string {
   const night = {
     event: { name: 'Gala', start: '2027-03-01T19:00:00.000Z' },
     seat,
@@ -21,7 +21,7 @@ function seatsFor(own: string, taken: string): string {
     isFree: ({ name }: NightSeat) => !taken.includes(name),
     typeOf: ({ zoneId }: NightSeat) => ({ name: zoneId }),
   } as Night
-  const party = own.split(' ').flatMap(name => seat(name) ?? [])
+  const party = usual.split(' ').flatMap(name => seat(name) ?? [])
   return seatsOn(night, party, ({ zoneId }) => zoneId)
     .map(({ name }) => name)
     .join(' ')

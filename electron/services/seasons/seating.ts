@@ -13,7 +13,7 @@ type Nights = readonly [Night, ...Night[]]
 const rowWeight = 1.5
 
 export const priceIn = ({ prices }: Package, zone: string | undefined, priceType?: string) =>
-  prices.find(own => isSameName(own.zone, zone ?? '') && own.priceType === (priceType ?? own.priceType))
+  prices.find(price => isSameName(price.zone, zone ?? '') && price.priceType === (priceType ?? price.priceType))
 
 const isFreeOn = (night: Night, { name }: NightSeat) => {
   const seat = night.seat(name)
@@ -51,9 +51,9 @@ function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) =>
     zoneId,
     minor: priceOf(seat),
   }))
-  return [...new Set(prices.map(own => own.minor))]
+  return [...new Set(prices.map(price => price.minor))]
     .sort((a, b) => b - a)
-    .map(minor => prices.flatMap(own => (own.minor === minor ? own.zoneId : [])))
+    .map(minor => prices.flatMap(price => (price.minor === minor ? price.zoneId : [])))
 }
 
 /**
@@ -82,7 +82,7 @@ export function ownSeats(
       run.filter(({ kind }) => kind !== 'seat' && (kind === 'restricted-view' || clicked.kind === 'seat'))
         .length
     const [run] = runsIn(clicked.row, count)
-      .filter(own => own.includes(clicked))
+      .filter(run => run.includes(clicked))
       .reverse()
       .sort((a, b) => scoreOf(b) - scoreOf(a) || specialIn(a) - specialIn(b))
     if (run && scoreOf(run) >= fewestNights(nights)) return run
@@ -106,7 +106,7 @@ export function ownSeats(
       isFree: (slot: number) => (byPlace.get(`${part.areaId} ${slot}`)?.free ?? 0) >= least,
     }))
     const bestIn = (those: string[]) => bestGroups(parts, { count, zones: those, most: 1 })[0]
-    const group = zones.map(bestIn).find(own => own?.pieces === 1) ?? bestIn(zones.flat())
+    const group = zones.map(bestIn).find(group => group?.pieces === 1) ?? bestIn(zones.flat())
     if (group)
       return group.seats.flatMap(({ areaId, seat }) => byPlace.get(`${areaId} ${seat.slot}`)?.seat ?? [])
   }
@@ -124,11 +124,11 @@ export const noPrice = (name: string) => new Refusal('SEASON_REFUSED', { reason:
  */
 export function seatsOn(
   night: Night,
-  own: readonly NightSeat[],
+  usualSeats: readonly NightSeat[],
   zoneOf: (own: NightSeat) => string,
   spared: ReadonlySet<string> = new Set(),
 ): NightSeat[] {
-  const same = own.map(seat => (isFreeOn(night, seat) ? night.seat(seat.name) : undefined))
+  const same = usualSeats.map(seat => (isFreeOn(night, seat) ? night.seat(seat.name) : undefined))
   if (same.every(seat => seat !== undefined)) return same
   const isOpen = (seat: NightSeat) => night.isFree(seat) && (!spared.has(seat.name) || same.includes(seat))
   const free = night.seats().filter(isOpen)
@@ -145,18 +145,18 @@ export function seatsOn(
       .sort((a, b) => a.cost - b.cost)[0]?.run
   const rows = [...new Set(free.map(({ row }) => row))]
   const seats = [...same]
-  for (const row of new Set(own.map(seat => seat.row))) {
-    const party = own.filter(seat => seat.row === row)
-    if (party.every(seat => seats[own.indexOf(seat)])) continue
-    const ofOthers = seats.filter((_, n) => own[n]?.row !== row)
+  for (const row of new Set(usualSeats.map(seat => seat.row))) {
+    const party = usualSeats.filter(seat => seat.row === row)
+    if (party.every(seat => seats[usualSeats.indexOf(seat)])) continue
+    const ofOthers = seats.filter((_, n) => usualSeats[n]?.row !== row)
     const runs = rows
       .flatMap(one => runsIn(one, party.length))
       .filter(run => !run.some(seat => ofOthers.includes(seat)))
     const together = nearest(runs, party) ?? []
     for (const [n, seat] of party.entries())
-      seats[own.indexOf(seat)] = together[n] ?? seats[own.indexOf(seat)]
+      seats[usualSeats.indexOf(seat)] = together[n] ?? seats[usualSeats.indexOf(seat)]
   }
-  return own.map((old, n) => {
+  return usualSeats.map((old, n) => {
     seats[n] ??= nearest(
       free.filter(seat => !seats.includes(seat)).map(seat => [seat]),
       [old],

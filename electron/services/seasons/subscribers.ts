@@ -34,7 +34,7 @@ export interface Owner {
 /** The orders that have a place on one of a package's dates. */
 async function ordersAt({ connection }: Parts, { eventIds }: Package): Promise<Order[]> {
   const ids = await Promise.all(eventIds.map(eventId => orderIdsOf(connection, eventId)))
-  const records = await readOrders(connection, [...new Set(ids.flatMap(own => [...own]))])
+  const records = await readOrders(connection, [...new Set(ids.flatMap(id => [...id]))])
   return records.flatMap(record => record?.order ?? [])
 }
 
@@ -106,7 +106,7 @@ export async function subscribersOf(parts: Parts, pack: Package) {
   const orders = await ordersAt(parts, pack)
   const [now, before = [], earlier = []] = await Promise.all([
     ownersIn(parts, pack, orders),
-    ...[last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
+    ...[last, packageBefore(parts, last)].map(pack => (pack ? ownersOf(parts, pack) : [])),
   ])
   const rows = await Promise.all(
     compared(now, before).map(async ({ key, held, ...row }): Promise<Subscriber | Subscriber[]> => {
@@ -155,12 +155,12 @@ function datesLacking(
 ): string[] {
   const everHad = ({ order: { lines, exchanges = [], cancelled = [] }, usual }: Held) =>
     seasonTicketOf(
-      [...lines, ...exchanges.flatMap(own => own.from), ...cancelled.flatMap(own => own.lines)],
+      [...lines, ...exchanges.flatMap(exchange => exchange.from), ...cancelled.flatMap(cancellation => cancellation.lines)],
       usual,
     )
   return (choose ? [] : eventIds).filter(eventId => {
     const isOn = (line: TicketLine) => line.eventId === eventId
-    const lacking = held.filter(own => !everHad(own).some(isOn)).length
+    const lacking = held.filter(ticket => !everHad(ticket).some(isOn)).length
     return lacking > 0 && lacking > singles().filter(isOn).length
   })
 }
@@ -174,8 +174,8 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
   const lastOwner = new Map(
     last.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.holderId, owner])),
   )
-  const [today, then] = [now, before].map(owners => new Map(owners.map(own => [own.key, own])))
-  return [...new Map([...before, ...now].map(own => [own.key, own])).values()].flatMap(
+  const [today, then] = [now, before].map(owners => new Map(owners.map(owner => [owner.key, owner])))
+  return [...new Map([...before, ...now].map(owner => [owner.key, owner])).values()].flatMap(
     ({ key, name, username, email, phone }) => {
       const [paid, had] = [paidOf(today?.get(key)), renewableOf(then?.get(key))]
       const all = today?.get(key)?.held ?? []
@@ -186,15 +186,15 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
       const parts = {
         renewed: paid.slice(0, had.length),
         new: paid.slice(had.length),
-        waiting: all.filter(own => !paid.includes(own)),
+        waiting: all.filter(ticket => !paid.includes(ticket)),
         lost: had.toSorted((a, b) => Number(goesOn(b)) - Number(goesOn(a))).slice(all.length),
       }
       // Each open reservation has a deadline and an email of its own.
       const groups = Object.entries(parts).flatMap(([state, held]) =>
         state === 'waiting'
-          ? [...new Set(held.map(own => own.order))].map(order => ({
+          ? [...new Set(held.map(ticket => ticket.order))].map(order => ({
               state,
-              held: held.filter(own => own.order === order),
+              held: held.filter(ticket => ticket.order === order),
             }))
           : { state, held },
       )
@@ -230,7 +230,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
           ...(state === 'waiting' && depositedMinor(first.order) > 0 && { hasDeposit: true }),
           seatsOf: [first, ...more]
             .map(({ usual }) => lastOwner.get(usual.season?.renews ?? ''))
-            .find(own => own && own.key !== key)?.name,
+            .find(owner => owner && owner.key !== key)?.name,
         }
       })
     },
@@ -239,7 +239,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
 
 function figuresOf(subscribers: readonly Subscriber[], owners: readonly Owner[]): SeasonFigures {
   const count = (state: Subscriber['state']) =>
-    sum(subscribers.map(own => (own.state === state ? own.seats.length : 0)))
+    sum(subscribers.map(subscriber => (subscriber.state === state ? subscriber.seats.length : 0)))
   const worthOf = (held: readonly Held[]) =>
     sum(
       held.flatMap(({ order, lines }) => {

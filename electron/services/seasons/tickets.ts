@@ -38,7 +38,7 @@ export function ticketsFor(
 ): SeasonTicket[] {
   if (people.length * nights.length > packageLimits.places)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: packageLimits.places })
-  const zoneOf = (own: NightSeat) => nights[0].typeOf(own)?.name ?? own.areaName
+  const zoneOf = (seat: NightSeat) => nights[0].typeOf(seat)?.name ?? seat.areaName
   const owns = people.flatMap(({ own }) => own ?? [])
   const seats = nights.map(night => seatsOn(night, owns, zoneOf, spared))
   return people.map(person => {

@@ -216,7 +216,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
       const order = sold.pop()
       if (!order) return
       const step = { orderId: order.orderId, operationId: newId() }
-      const amountMinor = order.payments.reduce((sum, own) => sum + own.amountMinor, 0)
+      const amountMinor = order.payments.reduce((sum, payment) => sum + payment.amountMinor, 0)
       const to =
         random() < 0.5 ? { method: 'cash' as const } : { method: 'gift' as const, code: oneOf(codes) }
       if (random() < 0.4) await selling.void(seller, step)

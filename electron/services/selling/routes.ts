@@ -31,7 +31,7 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
       baskets: (_, signal) => selling.till.follow(undefined, signal),
       async hold(by, input) {
         const released: Released[] = []
-        const basket = await selling.hold(by, input, own => released.push(own))
+        const basket = await selling.hold(by, input, basket => released.push(basket))
         return { ...view(basket), ...(released.length > 0 && { released }) }
       },
       overdue: selling.overduePlaces,

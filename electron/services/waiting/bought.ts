@@ -58,7 +58,7 @@ async function ofItsGuest({ customers }: Parts, order: Order, entries: readonly 
   return entries.filter(entry => {
     const { name = '', phone } = people.get(entry.username) ?? {}
     const hasNumber = [entry.phone, phone].some(
-      own => own && nationalNumber(own) === nationalNumber(customerPhone),
+      number => number && nationalNumber(number) === nationalNumber(customerPhone),
     )
     return hasNumber && personKey(name) === personKey(customerName)
   })

@@ -98,7 +98,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenu
       ),
     async basket(count: number, id = eventId) {
       const sale = newSale()
-      await page.selling.hold({ ...sale, wanted: standing(count).map(own => ({ ...own, eventId: id })) })
+      await page.selling.hold({ ...sale, wanted: standing(count).map(request => ({ ...request, eventId: id })) })
       return sale
     },
   }

@@ -47,4 +47,4 @@ export type Importing = Awaited<ReturnType<typeof startImporting>>
 export const broughtOf = async <Kind extends typeof keyspace.event | typeof keyspace.user>(
   { foyer }: Importing,
   kind: Kind,
-) => (await allUnder(foyer.keys, kind.prefix())).map(kv => kind.read(kv)).filter(own => own.brought)
+) => (await allUnder(foyer.keys, kind.prefix())).map(kv => kind.read(kv)).filter(record => record.brought)

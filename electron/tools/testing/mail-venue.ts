@@ -77,7 +77,7 @@ export async function openMailVenue() {
 
   async function startTill({
     silenceMs,
-    through = own => own,
+    through = connection => connection,
     attachments,
     secrets,
     letter,

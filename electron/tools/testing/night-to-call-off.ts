@@ -29,7 +29,7 @@ export function nightToCallOff(take: (till: TestTerminal) => void) {
 
   const stored = ({ orderId }: Order) => readOrder(venue.keys, orderId)
   const rows = async () => (await till.cancelling.concerned({ eventId })).parties
-  const rowOf = async ({ orderId }: Order) => (await rows()).find(own => own.orderId === orderId)
+  const rowOf = async ({ orderId }: Order) => (await rows()).find(row => row.orderId === orderId)
 
   async function held(slots: number[], at = eventId) {
     const sale = newSale()

@@ -28,7 +28,7 @@ const headings = 'Order,Name,Event,Section,Row,Seats,Qty,Price each,Barcodes,Sta
 
 const placesOf = ({ event, row, seats }: Booking) => seats.map(seat => `${event} ${row} ${seat}`)
 const whereIs = ({ event, row }: Booking) => [event, row ? 'Stalls' : 'Floor', row || '']
-const validOf = ({ bookings }: Order) => bookings.filter(own => !own.isCancelled)
+const validOf = ({ bookings }: Order) => bookings.filter(booking => !booking.isCancelled)
 const stateOf = ({ isPaid }: Order) => (isPaid ? 'paid' : 'unpaid')
 
 /** Another ticketing system that goes on selling and changing its orders at random, for up to four files. */
@@ -43,10 +43,10 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
   let listed: string[] = []
 
   function place(booking: Booking, event: string, isNew = false): void {
-    const others = orders.flatMap(validOf).filter(own => own !== booking)
+    const others = orders.flatMap(validOf).filter(other => other !== booking)
     const taken = [
       ...others.flatMap(placesOf),
-      ...(isNew ? [] : listed.filter(own => !placesOf(booking).includes(own))),
+      ...(isNew ? [] : listed.filter(place => !placesOf(booking).includes(place))),
     ]
     const tried = Array.from({ length: event === standing.event ? 0 : 30 }, () => {
       const first = 1 + below(seatsInRow + 1 - booking.count)
@@ -58,7 +58,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
     })
     Object.assign(
       booking,
-      tried.find(own => !placesOf({ ...booking, ...own }).some(one => taken.includes(one))) ?? standing,
+      tried.find(change => !placesOf({ ...booking, ...change }).some(one => taken.includes(one))) ?? standing,
     )
   }
 
@@ -135,7 +135,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
           pick(changes)(pick(validOf(order)), order)
       }
       for (let left = orders.length > 0 ? 2 : 4; left > 0; left--) sell()
-      return [headings, ...orders.flatMap(order => order.bookings.map(own => rowOf(order, own)))]
+      return [headings, ...orders.flatMap(order => order.bookings.map(booking => rowOf(order, booking)))]
     },
     /** Takes some tickets back, sells some more, and lists only that: the first with a minus. */
     nextDay(day: string): string[] {
@@ -155,16 +155,16 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       })
       const had = orders.length
       for (let left = had > 0 ? 2 : 4; left > 0; left--) sell()
-      const sold = orders.slice(had).flatMap(order => order.bookings.map(own => rowOf(order, own)))
+      const sold = orders.slice(had).flatMap(order => order.bookings.map(booking => rowOf(order, booking)))
       return [`${headings},Transaction date`, ...[...back, ...sold].map(row => `${row},${day}`)]
     },
     /** Its valid tickets and barcodes, sorted. */
     valid: () => ({
-      tickets: orders.flatMap(order => validOf(order).flatMap(own => ticketsOf(order, own))).sort(),
+      tickets: orders.flatMap(order => validOf(order).flatMap(booking => ticketsOf(order, booking))).sort(),
       codes: orders
         .flatMap(validOf)
-        .flatMap(own =>
-          own.isParty ? own.codes.flatMap(code => Array<string>(own.count).fill(code)) : own.codes,
+        .flatMap(booking =>
+          booking.isParty ? booking.codes.flatMap(code => Array<string>(booking.count).fill(code)) : booking.codes,
         )
         .sort(),
     }),

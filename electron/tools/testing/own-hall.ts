@@ -64,7 +64,7 @@ export async function sellOwnHall(
   const { area, ticketType } = keyspace
   const success = [
     put(keyspace.event.key(eventId), keyspace.event.encode(event)),
-    ...[...seated, ...standing].map(own => put(area.key(eventId, own.areaId), area.encode(own))),
+    ...[...seated, ...standing].map(entry => put(area.key(eventId, entry.areaId), area.encode(entry))),
     ...offers.map(([type, sells], rank) => {
       const own = { eventId, type, name: type, rank, sells, prices: [adult, ...prices], limits: {} }
       return put(ticketType.key(eventId, type), ticketType.encode({ ...own, state: 'on-sale' }))

@@ -37,7 +37,7 @@ function machineWordsIn({ file, text: source }: { file: string; text: string }):
     ({ name, text }) => {
       const place = `${file.replaceAll('\\', '/').replace(/\.ts$/, '')} ${name}`
       const isPlain = !machineRoom.test(text.replace(wayForAdmins, ''))
-      return isPlain || exempt.some(own => own.test(place)) ? [] : `${place}: ${text}`
+      return isPlain || exempt.some(pattern => pattern.test(place)) ? [] : `${place}: ${text}`
     },
   )
 }

@@ -113,7 +113,7 @@ function tenders(random: Random, dueMinor: number, code: string): Exclude<Tender
 
 function someGoods(random: Random, currency: string): WantedPiece[] {
   return Array.from({ length: 1 + random.below(3) }, (): WantedPiece => {
-    const { articleId, priceMinor } = random.pick(articles.filter(own => own.currency === currency))
+    const { articleId, priceMinor } = random.pick(articles.filter(article => article.currency === currency))
     return random.below(3) === 0
       ? { kind: 'gift', code: newId(), priceMinor }
       : { kind: 'article', articleId, priceMinor }

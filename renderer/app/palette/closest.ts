@@ -16,7 +16,7 @@ const furthest = 3
 function distance(typed: string, { title, also = '', labels = [], needsWholeWord }: Named): number {
   const all = `${title} ${also}`
   const texts = [[title], also.split(',', 1), [all], labels.map(label => `${all} ${label}`)]
-  const far = texts.findIndex(own => own.some(text => answersTo(typed, text)))
+  const far = texts.findIndex(group => group.some(text => answersTo(typed, text)))
   // A whole word goes before the beginning of another.
   const isWhole = also.split(',').some(word => joined(word) === joined(typed))
   if (needsWholeWord && !isWhole && far > 0) return -1
@@ -46,7 +46,7 @@ export function closest<Entry extends Named>(
     .sort((one, other) => one.far - other.far)
   return [...new Set(ranked.map(({ heading }) => heading))].map(heading => ({
     heading,
-    entries: ranked.filter(own => own.heading === heading).map(({ entry }) => entry),
+    entries: ranked.filter(entry => entry.heading === heading).map(({ entry }) => entry),
   }))
 }
 

@@ -44,7 +44,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
   const text = useOverlay(state => state.text)
   const [activeId, setActiveId] = useState<string>()
   const { groups, search } = useGroups(screens, text)
-  const entries = groups.flatMap(own => own.entries)
+  const entries = groups.flatMap(group => group.entries)
   const active = entries.find(({ id }) => id === activeId) ?? entries[0]
   const lostHint = useLostHint(text.trim())
   const listId = useId()

@@ -74,7 +74,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     // Only the whole word, so that a name which begins like it finds nothing else.
     onlyFinds
       ? title === appText.help && answersTo(title, text)
-      : !(keys && actions.some(own => own.keys === keys)),
+      : !(keys && actions.some(action => action.keys === keys)),
   )
   const things = found.map(
     ({ heading, found: own }): Group => ({

@@ -23,7 +23,7 @@ interface Place extends Pick<Entry, 'title'> {
 export function usePlaces(screens: readonly Screen[], typed: string, open: (path: string) => void) {
   const role = useUser()?.role
   const entryOf = ({ title, path, also, needs, on, prepare }: Place): Entry[] => {
-    const screen = screens.find(own => `${path}/`.startsWith(`${own.path}/`))
+    const screen = screens.find(screen => `${path}/`.startsWith(`${screen.path}/`))
     if (!screen || (needs && !mayCall(needs, role))) return []
     const run = () => {
       prepare?.()

@@ -26,8 +26,8 @@ export const isScanIn = (field: Field, scan: Scan): boolean =>
  * @returns whether the field took it
  */
 export async function fill({ is, code }: Recognised): Promise<boolean> {
-  const field = [focusedField(), document.querySelector<Field>('[data-awaits-scan]')].find(own =>
-    wanted[own?.dataset.takesScans ?? '']?.includes(is),
+  const field = [focusedField(), document.querySelector<Field>('[data-awaits-scan]')].find(field =>
+    wanted[field?.dataset.takesScans ?? '']?.includes(is),
   )
   if (!field) return false
   setValue(field, code)

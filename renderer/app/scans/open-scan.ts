@@ -51,7 +51,7 @@ async function open({ is, code }: Recognised): Promise<Opened> {
   switch (is) {
     case 'order': {
       const { rows, missing = [] } = await terminal.orders.find({ of: { by: 'text', text: code } })
-      const valid = rows.filter(own => own.matched === 'code' && own.status !== 'released')
+      const valid = rows.filter(row => row.matched === 'code' && row.status !== 'released')
       if (valid.length > 1) return { says: text.severalOrders(told(code)) }
       const [row] = [...valid, ...rows, ...missing]
       return row ? { path: foundOrderPath(row, code) } : { says: text.opensNothing(told(code)) }

@@ -22,7 +22,7 @@ const minuteMs = 60_000
 /** How old the last good backup is, what is being done, and what went wrong. */
 export function LastBackup({ now }: { now: BackupsState }) {
   const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
-  const errors = now.backups.find(own => !isOfAnotherVenue(own, now.ownerId))?.found?.violations ?? 0
+  const errors = now.backups.find(backup => !isOfAnotherVenue(backup, now.ownerId))?.found?.violations ?? 0
   const time = useNow(1_000)
   const timeZone = useTimeZone()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)

@@ -44,7 +44,7 @@ export const tickColumn = (
       aria-label={text.tick(number)}
       checked={ticked.includes(orderId)}
       onChange={({ target }) =>
-        onTicked(target.checked ? [...ticked, orderId] : ticked.filter(own => own !== orderId))
+        onTicked(target.checked ? [...ticked, orderId] : ticked.filter(id => id !== orderId))
       }
       className="block size-4 accent-accent-fill"
     />
@@ -64,11 +64,11 @@ export function BankForm({
   const [isTried, setTried] = useState(false)
   const [done, setDone] = useState<{ paid: number; paidBefore: string[] }>()
   const isTicked = new Set(ticked)
-  const chosen = listed.filter(own => isTicked.has(own.orderId))
+  const chosen = listed.filter(party => isTicked.has(party.orderId))
   const isMissing = ticked.length === 0 || reference.trim() === ''
   /** The ticks of orders that the search hides stay. */
   function tickFound(is: boolean) {
-    const shown = found.map(own => own.orderId)
+    const shown = found.map(party => party.orderId)
     onTicked([...ticked.filter(id => !shown.includes(id)), ...(is ? shown : [])])
   }
   const booking = useAction(async () => {
@@ -91,7 +91,7 @@ export function BankForm({
         submit.preventDefault()
         setTried(isMissing)
         const sum = formatMoney(amountOf(chosen.flatMap(dueByBank)), currency)
-        const hidden = chosen.filter(own => !found.includes(own)).length
+        const hidden = chosen.filter(party => !found.includes(party)).length
         const question = [text.ask(chosen.length, sum), hidden > 0 && text.hidden(hidden)]
           .filter(Boolean)
           .join(' ')
@@ -106,7 +106,7 @@ export function BankForm({
         <div className="flex items-start gap-3">
           <CheckBox
             label={text.all}
-            checked={found.length > 0 && found.every(own => isTicked.has(own.orderId))}
+            checked={found.length > 0 && found.every(party => isTicked.has(party.orderId))}
             onChecked={tickFound}
           />
           <TextField

@@ -52,7 +52,7 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
         </>
       ),
     },
-    phone: { className: 'select-text whitespace-nowrap', cell: own => own.phone },
+    phone: { className: 'select-text whitespace-nowrap', cell: party => party.phone },
     email: {
       className: 'wrap-anywhere select-text',
       cell: ({ email, mail }) => (
@@ -89,15 +89,15 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
     },
     payment: {
       className: 'select-text whitespace-pre-line',
-      cell: own => dueByBank(own).map(payment).join('\n'),
+      cell: party => dueByBank(party).map(payment).join('\n'),
     },
     money: {
       align: 'end',
       className: 'whitespace-pre',
-      cell: own =>
-        (list === 'bank' ? dueByBank(own) : moneyShown(own))
+      cell: party =>
+        (list === 'bank' ? dueByBank(party) : moneyShown(party))
           .map(({ amountMinor, method, shop, state }) => {
-            const way = own.state.startsWith('other-date') ? '' : (shop ?? ordersText.methods[method])
+            const way = party.state.startsWith('other-date') ? '' : (shop ?? ordersText.methods[method])
             // The telephone list has no column for the state.
             return `${list === 'phone' && state === 'paid' ? figures.paid : way}  ${formatMoney(amountMinor, currency)}`
           })

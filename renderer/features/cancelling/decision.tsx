@@ -76,7 +76,7 @@ function Cancel({ concerned, onDone, onLeave }: ActProps) {
     await onDone()
     onLeave()
   })
-  const tickets = sum(concerned.parties.map(own => own.keptTickets))
+  const tickets = sum(concerned.parties.map(party => party.keptTickets))
   const timeZone = useTimeZone()
   const { start } = concerned.event
   const warning =
@@ -139,7 +139,7 @@ function Postpone({ concerned, onDone, onLeave }: ActProps) {
       overlaps && postpone.overlaps(overlaps.name, whenOf(overlaps, timeZone)),
       otherPlan && postpone.otherPlan(otherPlan.name),
     ]
-    flushSync(() => setAsked({ start, warnings: warnings.filter(own => own !== undefined) }))
+    flushSync(() => setAsked({ start, warnings: warnings.filter(warning => warning !== undefined) }))
   })
   const postponing = useAction(async (start: string) => {
     await terminal.cancelling.postpone({ eventId, seenStart, start, reason })

@@ -70,14 +70,14 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
     ? found
         .flatMap(partsOf)
         .filter(fitting(sought))
-        .filter(own => own.state !== 'waiting')
+        .filter(party => party.state !== 'waiting')
     : []
   const table = useRef<HTMLDivElement>(null)
   const search = useRef<HTMLInputElement>(null)
   /** Moves the focus between the search field and the links of the orders. */
   function step(by: 1 | -1) {
     const stops = [search.current, ...(table.current?.querySelectorAll('a') ?? [])]
-    const at = stops.findIndex(own => own?.matches(':focus'))
+    const at = stops.findIndex(stop => stop?.matches(':focus'))
     stops[at + by]?.focus()
   }
   usePageKeys(
@@ -86,8 +86,8 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   )
   useFieldTakesTyping(search)
   useAsOrderOrigin(text.topic)
-  const unreachable = parties.filter(own => mustBeTold(own) && !own.phone && !own.email && !own.mail).length
-  const mailed = parties.filter(own => mustBeTold(own) && own.mail === 'in-time').length
+  const unreachable = parties.filter(party => mustBeTold(party) && !party.phone && !party.email && !party.mail).length
+  const mailed = parties.filter(party => mustBeTold(party) && party.mail === 'in-time').length
   const save = async () =>
     saveFile(
       listAsCsv(list, concerned, await booksWords(), timeZone),
@@ -153,7 +153,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
             caption={text.lists[list]}
             columns={columns}
             rows={isPrinting ? listed : found.slice(0, shownAtMost)}
-            rowKey={own => own.orderId}
+            rowKey={party => party.orderId}
             empty={
               sought && list !== 'all'
                 ? text.notOnThisList

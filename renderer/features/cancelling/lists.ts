@@ -16,7 +16,7 @@ export type ListName = 'all' | 'phone' | 'bank'
 const goesByBank = ({ method }: MoneyPart) => method === 'card' || method === 'transfer'
 
 export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
-  money.filter(own => own.state === 'due' && goesByBank(own) && !own.shop)
+  money.filter(refund => refund.state === 'due' && goesByBank(refund) && !refund.shop)
 
 /** The money that a row shows: what has not gone back yet, or what has if that is all. */
 export function moneyShown({ money, keptTickets }: ConcernedParty): MoneyPart[] {
@@ -50,9 +50,9 @@ export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = fa
   )
   if (list !== 'phone') return listed
   const waiters = waiting.map(
-    (own): ConcernedParty => ({
-      ...own,
-      orderId: own.partyId,
+    (entry): ConcernedParty => ({
+      ...entry,
+      orderId: entry.partyId,
       number: '',
       state: 'waiting',
       keptTickets: 0,
@@ -77,7 +77,7 @@ export function fitting(sought: string): (party: ConcernedParty) => boolean {
     sought === '' ||
     isTypedNumber(sought, number) ||
     (sought.includes('-') && number.includes(sought.toUpperCase())) ||
-    oldCodes.some(own => joined(own) === joined(sought)) ||
+    oldCodes.some(oldCode => joined(oldCode) === joined(sought)) ||
     answers(searchText(name, { phone })) ||
     seats.some(isSeat) ||
     money.some(({ cardLastFour }) => cardLastFour?.split(' / ').includes(sought))
@@ -95,14 +95,14 @@ export function owedOf(concerned: Concerned) {
 /** The money that has not gone back, by its way, and the money that has. Cash is rounded as the window will pay it. */
 export function sumsOf({ event, parties }: Concerned) {
   const money = parties.flatMap(party => party.money)
-  const open = money.filter(own => own.state !== 'paid')
+  const open = money.filter(refund => refund.state !== 'paid')
   return {
     openMinor: amountOf(open),
     cashMinor: sum(
-      open.filter(own => own.method === 'cash').map(own => inCash(own.amountMinor, event.currency)),
+      open.filter(refund => refund.method === 'cash').map(refund => inCash(refund.amountMinor, event.currency)),
     ),
     bankMinor: amountOf(open.filter(goesByBank)),
-    giftMinor: amountOf(open.filter(own => own.method === 'gift')),
+    giftMinor: amountOf(open.filter(refund => refund.method === 'gift')),
     elsewhereMinor: amountOf(open.filter(isElsewhere)),
     paidMinor: amountOf(money) - amountOf(open),
   }
@@ -143,7 +143,7 @@ export function listAsCsv(
             ...who(party),
             ...money(amountOf(moneyShown(party))),
             String(party.tickets),
-            [...new Set(partsOf(party).map(own => states[own.state]))].join(' / '),
+            [...new Set(partsOf(party).map(part => states[part.state]))].join(' / '),
           ]),
         ]
   return csvFile(lines, format)

@@ -113,9 +113,9 @@ function Figures({ concerned }: { concerned: Concerned }) {
   } = concerned
   const { figures } = text
   const counts = parties
-    .map(own => (cancellation ? own.tickets - (own.givenUpTickets ?? 0) : own.keptTickets))
+    .map(party => (cancellation ? party.tickets - (party.givenUpTickets ?? 0) : party.keptTickets))
     .filter(n => n > 0)
-  const reserved = sum(parties.map(own => (own.state === 'reserved' ? own.keptTickets : 0)))
+  const reserved = sum(parties.map(party => (party.state === 'reserved' ? party.keptTickets : 0)))
   const { openMinor, cashMinor, bankMinor, giftMinor, elsewhereMinor, paidMinor } = sumsOf(concerned)
   const tile = (name: string, minor: number) => ({ name, value: formatMoney(minor, currency) })
   const owed = owedOf(concerned)

@@ -32,10 +32,10 @@ function together(row: Row, party: ConcernedParty): Row {
     ...row,
     parts,
     email: row.email ?? party.email,
-    number: counted.map(own => own.number).join(' '),
-    tickets: sum(counted.map(own => own.tickets)),
-    keptTickets: sum(counted.map(own => own.keptTickets)),
-    seats: counted.flatMap(own => own.seats ?? []),
-    money: counted.flatMap(own => own.money),
+    number: counted.map(party => party.number).join(' '),
+    tickets: sum(counted.map(party => party.tickets)),
+    keptTickets: sum(counted.map(party => party.keptTickets)),
+    seats: counted.flatMap(party => party.seats ?? []),
+    money: counted.flatMap(party => party.money),
   }
 }

@@ -39,7 +39,7 @@ export function ArticlesPage() {
                 id: 'price',
                 title: text.price,
                 align: 'end',
-                cell: own => <Money minor={own.priceMinor} currency={own.currency} />,
+                cell: item => <Money minor={item.priceMinor} currency={item.currency} />,
               },
               {
                 id: 'tax',
@@ -51,12 +51,12 @@ export function ArticlesPage() {
                 id: 'change',
                 title: '',
                 align: 'end',
-                cell: own => (
+                cell: item => (
                   <Button
                     kind="quiet"
                     size="small"
-                    aria-label={text.changeOne(own.name)}
-                    onClick={() => setEdited(own)}
+                    aria-label={text.changeOne(item.name)}
+                    onClick={() => setEdited(item)}
                   >
                     {text.change}
                   </Button>

@@ -52,7 +52,7 @@ function TrayForm({ venue, trays, waiting, onLeave, onDone }: OpeningProps) {
   const { currency } = venue
   const [number, setNumber] = useState(trays[0].number)
   // If another till takes the chosen tray meanwhile, the suggested one takes its place.
-  const tray = trays.find(own => own.number === number) ?? trays[0]
+  const tray = trays.find(tray => tray.number === number) ?? trays[0]
   const [typed, setTyped] = useState<string>()
   const usualMinor = usualFloatMinor(venue, tray)
   const float = typed ?? (usualMinor === undefined ? '' : amountText(usualMinor, currency))
@@ -107,7 +107,7 @@ function TrayForm({ venue, trays, waiting, onLeave, onDone }: OpeningProps) {
           label={trays.length > 1 ? text.byArrows : drawerPaperText.drawer}
           size="touch"
           value={String(tray.number)}
-          options={trays.map(own => ({ value: String(own.number), label: labelOf(own) }))}
+          options={trays.map(tray => ({ value: String(tray.number), label: labelOf(tray) }))}
           onValue={chosen => setNumber(Number(chosen))}
         />
         {!tray.shift && (

@@ -36,5 +36,5 @@ export async function findInProgramme(typed: string): Promise<Found[]> {
   const halls = plans
     .filter(plan => plan.isPublished && answersTo(typed, plan.hallName))
     .map(plan => ({ title: plan.hallName, detail: plan.layoutName, path: layoutPath(plan) }))
-  return [productions, halls].flatMap(own => own.slice(0, mostOfAKind)).map(one => ({ ...one, id: one.path }))
+  return [productions, halls].flatMap(results => results.slice(0, mostOfAKind)).map(one => ({ ...one, id: one.path }))
 }

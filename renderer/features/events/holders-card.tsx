@@ -64,7 +64,7 @@ export function HoldersCard({ eventId, isPostponed }: { eventId: string; isPostp
               <p className="text-ink-soft text-meta">
                 {[
                   number,
-                  ordersText.tickets(events.find(own => own.eventId === eventId)?.tickets ?? 0),
+                  ordersText.tickets(events.find(event => event.eventId === eventId)?.tickets ?? 0),
                   customerPhone ?? buyer?.phone,
                   readableAddress(buyer?.email),
                 ]

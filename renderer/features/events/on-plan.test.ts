@@ -118,7 +118,7 @@ it('tells the missing tickets from a second ticket for places that have one', ()
   const lacking = { ...whole, tickets: whole.tickets.slice(0, 2) }
   const missing = whole.tickets.slice(2).map(({ type }) => ({ type }))
   expect(sharedChanges(lacking, whole, true)).toMatchObject({ missing, hasPrices: false })
-  const second = whole.tickets.slice(0, 1).map(own => ({ ...own, type: 'early' }))
+  const second = whole.tickets.slice(0, 1).map(ticket => ({ ...ticket, type: 'early' }))
   const more = { ...whole, tickets: [...whole.tickets, ...second] }
   expect(gapFillers(whole, more)).toEqual([])
   expect(sharedChanges(lacking, more, true)).toMatchObject({ missing, newTickets: [{ type: 'early' }] })

@@ -25,9 +25,9 @@ export function PassDays({
   ].sort()
   if (days.length === 0) return null
   const toggle = (ticket: TicketDraft, day: string) => {
-    const chosen = days.filter(own => (own === day) !== (ticket.validOn ?? []).includes(own))
+    const chosen = days.filter(candidate => (candidate === day) !== (ticket.validOn ?? []).includes(candidate))
     const validOn = chosen.length > 0 ? chosen : undefined
-    onDraft({ ...draft, tickets: draft.tickets.map(own => (own === ticket ? { ...own, validOn } : own)) })
+    onDraft({ ...draft, tickets: draft.tickets.map(candidate => (candidate === ticket ? { ...candidate, validOn } : candidate)) })
   }
   return (
     <Card title={text.title}>

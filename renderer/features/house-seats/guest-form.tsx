@@ -52,7 +52,7 @@ export function GuestForm({
   const [from, setFrom] = useState(lastUsed.get(eventId))
   const [only, another] = holds
   if (from === undefined && only && !another) setFrom(keyOf(only))
-  const hold = holds.find(own => keyOf(own) === from)
+  const hold = holds.find(hold => keyOf(hold) === from)
   const [sent, setSent] = useState<string>()
   const read = (lines: string, host: string) =>
     readGuestLines(lines, hold?.why.holder ?? '', host.trim(), name)
@@ -99,9 +99,9 @@ export function GuestForm({
     area?.setSelectionRange(end, end)
     area?.focus()
   }
-  const options = holds.map(own => ({
-    value: keyOf(own),
-    label: `${slotCount(own.ranges)} × ${holdName(own.why)}`,
+  const options = holds.map(hold => ({
+    value: keyOf(hold),
+    label: `${slotCount(hold.ranges)} × ${holdName(hold.why)}`,
   }))
   return (
     <>

@@ -44,7 +44,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     run: read,
   } = useRead(() => terminal.holds.guests({ eventId }), `${blocked} ${nowMs}`)
   const [typed, setTyped] = useState('')
-  const isWanted = useFigures(({ lists }) => lists?.some(own => own.eventId === eventId && own.waiting > 0))
+  const isWanted = useFigures(({ lists }) => lists?.some(list => list.eventId === eventId && list.waiting > 0))
   const pickUps = new Map(usePickUps(eventId).value?.rows.map(row => [row.orderId, row]))
   /** What to do about a guest's printed tickets when they become invalid. */
   function aboutPaper({ orderId, name }: Guest) {
@@ -55,10 +55,10 @@ export function GuestsPage({ event }: { event: EventSummary }) {
   const [reminder, setReminder] = useState<string>()
   /** A guest who got more places later has several orders. */
   const ordersOf = (guest: Guest) =>
-    answer?.guests.filter(own => own.isFree && guestKey(own) === guestKey(guest)) ?? []
+    answer?.guests.filter(other => other.isFree && guestKey(other) === guestKey(guest)) ?? []
   const placesOf = (guest: Guest) => ordersOf(guest).flatMap(({ places }) => places)
   const papersOf = (guest: Guest) =>
-    [...new Set(ordersOf(guest).flatMap(own => aboutPaper(own) ?? []))].join(' ')
+    [...new Set(ordersOf(guest).flatMap(order => aboutPaper(order) ?? []))].join(' ')
   const striking = useAction(async (guest: Guest) => {
     setReminder(undefined)
     const papers = papersOf(guest)
@@ -70,7 +70,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     }
   })
   function questionOf(guest: Guest) {
-    const held = sum(ordersOf(guest).map(own => (own.isHoldDue ? 0 : (own.heldAgain ?? own.places.length))))
+    const held = sum(ordersOf(guest).map(order => (order.isHoldDue ? 0 : (order.heldAgain ?? order.places.length))))
     if (held === placesOf(guest).length) return text.askStrike(guest.name)
     return held > 0 ? text.askStrikeInPart(guest.name, held) : text.askStrikeForSale(guest.name)
   }

@@ -30,7 +30,7 @@ export function HoldMap(props: {
   )
   const zoneColours = useMemo(() => {
     const seatOffers = seatOffersOf(plan.zones, offers)
-    return plan.zones.map(zone => zoneColour(seatOffers.findIndex(own => own.zones.includes(zone))))
+    return plan.zones.map(zone => zoneColour(seatOffers.findIndex(seatOffer => seatOffer.zones.includes(zone))))
   }, [plan, offers])
   // Seats are held before their sale opens, so every zone counts as open.
   useLayoutEffect(

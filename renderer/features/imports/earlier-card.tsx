@@ -29,10 +29,10 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const timeZone = useTimeZone()
   const [taken, setTaken] = useState<{ said: string; stay: Staying[]; isWhole: boolean }>()
   const areTickets = (importId: string) =>
-    imports.some(own => own.importId === importId && own.kind === 'tickets')
+    imports.some(record => record.importId === importId && record.kind === 'tickets')
   const takeBack = useAction(async (importId: string) => {
     setTaken(undefined)
-    if (shops.some(own => own.importId === importId)) {
+    if (shops.some(shop => shop.importId === importId)) {
       const { isBuiltOn } = await terminal.imports.takeShopBack({ importId }).finally(onChanged)
       return setTaken({
         said: importsText.shop[isBuiltOn ? 'builtOn' : 'takenBack'],
@@ -49,7 +49,7 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   })
   const ask = useAction(async (importId: string, fileName: string) => {
     const tried =
-      imports.some(own => own.importId === importId) &&
+      imports.some(record => record.importId === importId) &&
       (await terminal.imports.takeBack({ importId, isTrial: true }))
     const { stay = [] } = tried || {}
     const staying = byReason(stay).map(({ why, names }) => {
@@ -61,20 +61,20 @@ export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
     confirmIfNeeded(text.ask(fileName, wouldGo, staying.join(' ')), () => takeBack.run(importId))
   })
   const all = [
-    ...imports.map(own => ({
-      ...own,
-      isPartlyBack: own.stayed !== undefined && (own.state !== 'taken-back' || own.stayed > 0),
+    ...imports.map(record => ({
+      ...record,
+      isPartlyBack: record.stayed !== undefined && (record.state !== 'taken-back' || record.stayed > 0),
       what: [
-        own.kind !== 'other' && importsText.kinds[own.kind],
-        text.rows(own.made, own.changed),
-        own.stayed && text.stayed(own.stayed, own.kind === 'tickets'),
+        record.kind !== 'other' && importsText.kinds[record.kind],
+        text.rows(record.made, record.changed),
+        record.stayed && text.stayed(record.stayed, record.kind === 'tickets'),
       ],
     })),
-    ...shops.map(own => ({
-      ...own,
+    ...shops.map(shop => ({
+      ...shop,
       isPartlyBack: false,
       fileName: importsText.shop.title,
-      what: [own.importId],
+      what: [shop.importId],
     })),
   ].sort((a, b) => b.at.localeCompare(a.at))
   return (

@@ -9,7 +9,7 @@ export function exampleFile({ performances, sections, timeZone }: VenueTerms): F
     start = '',
     areas = [],
   } = performances
-    .filter(own => own.areas.some(({ sectionId }) => sectionId))
+    .filter(performance => performance.areas.some(({ sectionId }) => sectionId))
     .sort((a, b) => a.start.localeCompare(b.start))
     .at(-1) ?? {}
   const area = areas.find(({ sectionId }) => sectionId)

@@ -76,10 +76,10 @@ export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: T
             <Lines
               lines={rejected
                 .slice(0, shown.rejected)
-                .map(own => text.atLine(own.line, rejectionText(own, text)))}
+                .map(rejection => text.atLine(rejection.line, rejectionText(rejection, text)))}
               of={rejected.length}
             />
-            {questions.some(own => own.isOpen) && text.mayChange}
+            {questions.some(question => question.isOpen) && text.mayChange}
           </Callout>
         )}
         {unlisted.length > 0 && (
@@ -88,7 +88,7 @@ export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: T
             {text.unlistedNext}
           </Callout>
         )}
-        {asked(questions.filter(own => !isPressing(own)))}
+        {asked(questions.filter(question => !isPressing(question)))}
         {priceTypes && <p className="text-ink-soft text-meta">{priceTypes}</p>}
         {verdicts && <ProofSheet rows={proofOf(understood, verdicts, venue, comesIn)} />}
         {found.entries.length > 0 && (

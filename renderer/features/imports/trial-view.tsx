@@ -58,14 +58,14 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: TrialViewPro
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
   const aside = asideOf(run?.verdicts?.fates ?? [])
   // Until the seller is known, the venue would judge the rows by a guess.
-  const verdicts = understood?.questions.some(own => own.id === 'seller' && own.isOpen)
+  const verdicts = understood?.questions.some(question => question.id === 'seller' && question.isOpen)
     ? undefined
     : run?.verdicts
   const rejected = useMemo(
     () => (understood && verdicts ? rejectedOf(understood, verdicts, venue) : (understood?.rejected ?? [])),
     [understood, verdicts, venue],
   )
-  const isClear = understood?.questions.every(own => !own.isOpen) && (allowsRejected || rejected.length === 0)
+  const isClear = understood?.questions.every(question => !question.isOpen) && (allowsRejected || rejected.length === 0)
   const canBegin = isClear && (coming > 0 || aside !== undefined) && !isWriting
 
   async function begin() {
@@ -138,7 +138,7 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: TrialViewPro
             </p>
           ) : (
             rejected[0] &&
-            understood?.questions.every(own => !own.isOpen) && (
+            understood?.questions.every(question => !question.isOpen) && (
               <CheckBox label={text.without} checked={allowsRejected} onChecked={setAllowsRejected} />
             )
           )}

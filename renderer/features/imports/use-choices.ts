@@ -37,23 +37,23 @@ export function useChoices(table: Table, { performances }: VenueTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
   const [last] = useState(() =>
-    table.headings.some(Boolean) ? earlier().find(own => own.headings === headings) : undefined,
+    table.headings.some(Boolean) ? earlier().find(choice => choice.headings === headings) : undefined,
   )
   const [columns, setColumns] = useState((): { kind: Kind; match: Match } | undefined => {
     if (last) {
       const fresh = matchOf(table, last.kind)
-      const fieldOf = (name: string) => fieldsOf(last.kind).find(own => own === name) ?? ''
+      const fieldOf = (name: string) => fieldsOf(last.kind).find(field => field === name) ?? ''
       return {
         kind: last.kind,
         match: last.match.map((name, n) => (name === null ? (fresh[n] ?? '') : fieldOf(name))),
       }
     }
-    const kind = kinds.find(own => own === seems)
+    const kind = kinds.find(kind => kind === seems)
     return kind && { kind, match: matchOf(table, kind) }
   })
   const [answers, setAnswers] = useState((): Answers => {
     // The lists of several agencies may look alike. An answer that the question lacks leaves it open.
-    const hasSeveral = new Set(performances.flatMap(own => own.agencies)).size > 1
+    const hasSeveral = new Set(performances.flatMap(performance => performance.agencies)).size > 1
     return {
       ...last?.answers,
       ...(hasSeveral && { seller: last?.answers.seller?.startsWith('agency:') ? '?' : undefined }),
@@ -74,7 +74,7 @@ export function useChoices(table: Table, { performances }: VenueTerms) {
         // Only the manager knows whether it is, so the question is open.
         ...(comesAgain && answers.final === 'yes' && { final: '?' }),
       }
-      const others = earlier().filter(own => own.headings !== headings)
+      const others = earlier().filter(choice => choice.headings !== headings)
       const match = columns?.match.map((field, n) =>
         table.rows.some(({ cells }) => cells[n]) ? field : null,
       )

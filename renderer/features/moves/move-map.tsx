@@ -54,7 +54,7 @@ export function MoveMap({
 function Canvas({ both, parties, party }: Shown & { both: BothPlans }) {
   const { plan, grid } = both
   const drawing = useMemo(() => moveDrawing(both, parties, party), [both, parties, party])
-  const layOut = useCallback((own: Size) => ({ camera: wholeVenue(plan, own) }), [plan])
+  const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
   const { boxRef, view, size, outlines } = useMap({ plan, grid, drawing, layOut })
   useGestures(boxRef, view, {})
   const [seat] = party?.proposals[party.chosen]?.seats ?? party?.seats ?? []

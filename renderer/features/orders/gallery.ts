@@ -85,8 +85,8 @@ export const states: Record<string, State> = {
     path: '/orders/:order',
     change({ answers }) {
       const { payments } = answers['orders.view'].value.order
-      const later = payments.map(own => ({
-        ...own,
+      const later = payments.map(payment => ({
+        ...payment,
         paymentId: 'exchange.0',
         amountMinor: 4_00,
         tenderedMinor: 4_00,

@@ -18,15 +18,15 @@ export function narrowed(
   currency: string,
   { area, typedArea, price, typedPrice }: Draft,
 ) {
-  const areas = new Map(offers.map(own => [own.choice.areaId, own.areaName]))
+  const areas = new Map(offers.map(offer => [offer.choice.areaId, offer.areaName]))
   const fitting = [...areas].filter(([, name]) => seeker(typedArea)(searchText(named(name))))
   // The section with the typed name, or else the only one that has the typed words.
   const typed = fitting.find(([, name]) => fitting.length === 1 || folded(named(name)) === folded(typedArea))
   const areaId = typedArea ? typed?.[0] : area
-  const prices = offers.filter(own => (areas.size === 1 && !typedArea) || own.choice.areaId === areaId)
-  const isTyped = (own: ManualTicketOffer) =>
-    own.totalMinor === typedMinor(typedPrice, currency) ||
-    (folded(typedPrice) !== '' && folded(named(own.priceName)).startsWith(folded(typedPrice)))
-  const meant = typedPrice ? prices.find(isTyped) : (prices.find(own => keyOf(own) === price) ?? prices[0])
+  const prices = offers.filter(offer => (areas.size === 1 && !typedArea) || offer.choice.areaId === areaId)
+  const isTyped = (offer: ManualTicketOffer) =>
+    offer.totalMinor === typedMinor(typedPrice, currency) ||
+    (folded(typedPrice) !== '' && folded(named(offer.priceName)).startsWith(folded(typedPrice)))
+  const meant = typedPrice ? prices.find(isTyped) : (prices.find(offer => keyOf(offer) === price) ?? prices[0])
   return { areas, prices, meant, isAreaUnknown: typedArea !== '' && fitting.length === 0 }
 }

@@ -47,7 +47,7 @@ export function ManualTicketForm({
   const terminalId = useTerminal(state => state.welcome?.terminalId)
   const otherWindowOf = (manualTicket: number) =>
     windows.find(
-      own => own.terminalId !== terminalId && own.firstBlank <= manualTicket && manualTicket <= own.lastBlank,
+      window => window.terminalId !== terminalId && window.firstBlank <= manualTicket && manualTicket <= window.lastBlank,
     )?.name
   /** The other windows whose blanks the user has chosen to type in here. */
   const trusted = useRef(new Set<string>()).current
@@ -99,7 +99,7 @@ export function ManualTicketForm({
           () => trusted.add(other) && run(method, paidMinor),
         )
       // A void has handed no money back, so the drawer still has the first sum.
-      const voided = entered.find(own => own.blank === manualTicket && own.state === 'void')
+      const voided = entered.find(ticket => ticket.blank === manualTicket && ticket.state === 'void')
       const sum = formatMoney(offer.totalMinor, currency)
       if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
         return confirmIfNeeded(
@@ -142,9 +142,9 @@ export function ManualTicketForm({
   }
 
   const areaOptions = [...areas].map(([value, name]) => ({ value, label: named(name) }))
-  const priceOptions = prices.map(own => ({
-    value: keyOf(own),
-    label: `${formatMoney(own.totalMinor, currency)} ${[...new Set([own.priceName, own.ticketName])].map(part => named(part)).join(', ')}`,
+  const priceOptions = prices.map(price => ({
+    value: keyOf(price),
+    label: `${formatMoney(price.totalMinor, currency)} ${[...new Set([price.priceName, price.ticketName])].map(part => named(part)).join(', ')}`,
   }))
   return (
     <div ref={root} className="grid shrink-0 gap-2 px-4 py-3">

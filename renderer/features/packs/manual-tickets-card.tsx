@@ -29,7 +29,7 @@ const link = ({ orderId, number }: Pick<EnteredManualTicket, 'orderId' | 'number
 )
 
 const columnsIn = (currency: string): Column<EnteredManualTicket>[] => [
-  { id: 'blank', title: text.blank, cell: own => own.blank },
+  { id: 'blank', title: text.blank, cell: ticket => ticket.blank },
   {
     id: 'place',
     title: text.seat,
@@ -41,8 +41,8 @@ const columnsIn = (currency: string): Column<EnteredManualTicket>[] => [
     ),
   },
   { id: 'order', title: text.order, cell: link },
-  { id: 'method', title: text.paid, cell: own => text.methods[own.method] },
-  { id: 'price', title: text.price, align: 'end', cell: own => formatMoney(own.totalMinor, currency) },
+  { id: 'method', title: text.paid, cell: ticket => text.methods[ticket.method] },
+  { id: 'price', title: text.price, align: 'end', cell: ticket => formatMoney(ticket.totalMinor, currency) },
 ]
 
 /** The form for blanks, over those that are typed in. Clashes come first. */
@@ -64,7 +64,7 @@ export function ManualTicketsCard({ event }: { event: Pick<EventSummary, 'eventI
         caption={laterText.packsText.windows.blanks}
         columns={columnsIn(event.currency)}
         rows={rows}
-        rowKey={own => own.orderId}
+        rowKey={ticket => ticket.orderId}
         empty={value && text.none}
       />
     </Card>

@@ -19,13 +19,13 @@ import { usePack } from './use-pack'
 
 const text = laterText.packsText
 const columns: Column<PackState['windows'][number]>[] = [
-  { id: 'window', title: text.windows.window, cell: own => own.name },
-  { id: 'free', title: text.windows.free, align: 'end', cell: own => count(own.free) },
+  { id: 'window', title: text.windows.window, cell: till => till.name },
+  { id: 'free', title: text.windows.free, align: 'end', cell: till => count(till.free) },
   {
     id: 'blanks',
     title: text.windows.blanks,
     align: 'end',
-    cell: own => `${own.firstBlank}–${own.lastBlank}`,
+    cell: till => `${till.firstBlank}–${till.lastBlank}`,
   },
 ]
 
@@ -107,7 +107,7 @@ function SavedCard({
             caption={text.windows.free}
             columns={columns}
             rows={windows}
-            rowKey={own => own.terminalId}
+            rowKey={till => till.terminalId}
           />
           <p className="wrap-anywhere select-text px-4 py-2 text-ink-soft text-meta">
             {text.file} {saved.path}

@@ -20,6 +20,6 @@ export function shownJob(jobs: readonly PaperJob[], lastOrderId: string | undefi
 
 /** The numbers of the other orders whose papers wait for their turn, the newest first. */
 export function waitingBehind(job: PaperJob, jobs: readonly PaperJob[]): string[] {
-  const waiting = jobs.filter(own => own.state === 'waiting' && !needsHelp(own) && !own.drawerPaper)
+  const waiting = jobs.filter(job => job.state === 'waiting' && !needsHelp(job) && !job.drawerPaper)
   return [...new Set(waiting.map(({ number }) => number))].filter(number => number !== job.number)
 }

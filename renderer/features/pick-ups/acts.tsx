@@ -27,7 +27,7 @@ export const nameOf = ({ name, number }: PickUp): string => (name ? surnameFirst
 
 /** `2 × Programme, 1 × Gift card` */
 export const goodsOf = ({ goods = [] }: PickUp): string =>
-  goods.map(own => `${own.count} × ${goodsName(own)}`).join(', ')
+  goods.map(item => `${item.count} × ${goodsName(item)}`).join(', ')
 
 /** Hand-outs without an answer, by order. Another try must not be told that the tickets are gone. */
 const unanswered = new Map<string, string>()

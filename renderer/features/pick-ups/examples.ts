@@ -16,7 +16,7 @@ const people: (Pick<PickUp, 'name' | 'state'> & Partial<PickUp>)[] = [
   },
 ]
 const rows = people.map(
-  (own, n): PickUp => ({
+  (person, n): PickUp => ({
     orderId: `order-${n}`,
     number: `T01-00012${n}`,
     phone: `020 7946 001${n}`,
@@ -24,7 +24,7 @@ const rows = people.map(
     otherTickets: 0,
     currency: 'EUR',
     dueMinor: 0,
-    ...own,
+    ...person,
   }),
 )
 

@@ -206,7 +206,7 @@ function RowActs({
     [row.came && text.areIn, row.otherTickets && text.releaseAll(row.otherTickets)]
       .filter(Boolean)
       .join(' ') || false
-  const isWanted = useFigures(({ lists }) => lists?.some(own => own.eventId === eventId && own.waiting > 0))
+  const isWanted = useFigures(({ lists }) => lists?.some(list => list.eventId === eventId && list.waiting > 0))
   const releaseWarning =
     doubt || (isWanted && !row.isOfHold && !isOverdue(row, Date.now()) && text.othersWait(nameOf(row)))
   const passOn = () =>

@@ -39,7 +39,7 @@ export function PromotersPage() {
                 {
                   id: 'name',
                   title: text.person,
-                  cell: own => <Person {...own} />,
+                  cell: promoter => <Person {...promoter} />,
                   className: 'wrap-anywhere',
                 },
                 {

@@ -21,5 +21,5 @@ export function findReports(typed: string): Found[] {
   const others = all.filter(({ words }) => answersTo(typed, words))
   return [...new Set([whole ?? [], named, others].flat())]
     .slice(0, mostOfAKind)
-    .map(own => (own === whole ? { ...own.found, title: own.topic } : own.found))
+    .map(match => (match === whole ? { ...match.found, title: match.topic } : match.found))
 }

@@ -134,7 +134,7 @@ export const states: Record<string, State> = {
     path: '/reports/by-event?rows=dates',
     change({ reports }) {
       const [eventId = '', name = '', starts = '', type = ''] =
-        reports.find(own => own.name === 'by-event')?.rows[1] ?? []
+        reports.find(report => report.name === 'by-event')?.rows[1] ?? []
       reports.unshift({
         name: 'performances',
         rows: [['run', eventId, name, starts, type, 0, 'date-cancelled', 83]],

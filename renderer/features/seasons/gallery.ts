@@ -108,7 +108,7 @@ export const states: Record<string, State> = {
     path: `${packagePath('spring')}/change`,
     answers: {
       ...listed,
-      'seasons.zones': { prices: prices.map(own => ({ ...own, singlesMinor: own.priceMinor + 40_00 })) },
+      'seasons.zones': { prices: prices.map(price => ({ ...price, singlesMinor: price.priceMinor + 40_00 })) },
     },
     shows: ({ seasonsText }) => seasonsText.form.pricesHint,
   },

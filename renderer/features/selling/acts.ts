@@ -111,7 +111,7 @@ export function add({ ticketType, priceType, count: presses, accessible }: Addin
 /** Changes the price type of a seat in the basket, with those of its party. */
 export function retypeLine(place: PlaceId, priceType: string): void {
   const held = currentBasket()?.lines ?? []
-  const line = held.find(own => isSamePlace(own, place))
+  const line = held.find(candidate => isSamePlace(candidate, place))
   useDesk.setState({ line: undefined })
   if (!line || !canChange()) return
   const types = currentChoice()?.inventory.ticketTypes ?? []
@@ -123,7 +123,7 @@ export function retypeLine(place: PlaceId, priceType: string): void {
 export function moveLine(by: 1 | -1): void {
   const seats = choosableLines(currentBasket()?.lines ?? [])
   const { line } = useDesk.getState()
-  const at = line ? seats.findIndex(own => isSamePlace(own, line)) : by > 0 ? -1 : seats.length
+  const at = line ? seats.findIndex(seat => isSamePlace(seat, line)) : by > 0 ? -1 : seats.length
   const next = seats[at + by]
   useDesk.setState({ line: next && placeOf(next) })
 }
@@ -163,12 +163,12 @@ function bestInstead(choice: Choice, otherwise: string) {
 /** Adds tickets of general admission. */
 function addTickets({ type, whyNot }: Offer, priceType: string, count: number): void {
   const choice = currentChoice()
-  const price = type.prices.find(own => own.priceType === priceType)
+  const price = type.prices.find(price => price.priceType === priceType)
   const { sells } = type
   const area =
-    sells.by === 'area' && choice?.inventory.areas.find(own => own.area.areaId === sells.areaId)?.area
+    sells.by === 'area' && choice?.inventory.areas.find(area => area.area.areaId === sells.areaId)?.area
   if (!choice || !price || !area || count < 1 || !canChange()) return
-  const door = choice.inventory.standing?.find(own => own.areaId === area.areaId)?.door
+  const door = choice.inventory.standing?.find(candidate => candidate.areaId === area.areaId)?.door
   if (whyNot) refuseToSell(choice, type, whyNot)
   else if (pickedCount(useTill.getState().picks) + count > mostAtOnce)
     notify(notHeld(counterText.atMost(mostAtOnce)))
@@ -205,7 +205,7 @@ async function refusePrice(
   const meant = typedCount(typed, { totalMinor, currency })
   if (meant.means !== 'cash') clearDigits()
   const prices = choice.offers.flatMap(offer => offer.type.prices)
-  const party = prices.find(own => own.priceType === priceType)?.party ?? 1
+  const party = prices.find(price => price.priceType === priceType)?.party ?? 1
   const priceTypes = Array<string>(party * ('count' in meant ? meant.count : 1)).fill(priceType)
   const { elsewhere } = await finder()
   const found = elsewhere(choice, { ticketType: type.type, priceTypes, accessible: 0 }, [])
@@ -358,7 +358,7 @@ function takeElsewhere(request: Elsewhere) {
     return
   }
   for (const priceType of new Set(request.priceTypes)) {
-    const count = request.priceTypes.filter(own => own === priceType).length
+    const count = request.priceTypes.filter(candidate => candidate === priceType).length
     if (chosen.type.sells.by === 'zones') addSeats(choice, priceType, count)
     else addTickets(chosen, priceType, count)
   }

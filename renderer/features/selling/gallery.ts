@@ -32,7 +32,7 @@ const givesBack: Omit<State, 'shows'> = {
   change: ({ answers }) => {
     const { order } = answers['orders.view'].value
     const lines = order.lines.slice(0, 1).map(line => ({ ...line, ...returned, priceMinor: 150_00 }))
-    const payments = order.payments.map(own => ({ ...own, amountMinor: 150_00 }))
+    const payments = order.payments.map(payment => ({ ...payment, amountMinor: 150_00 }))
     Object.assign(order, ofOrder, { lines, payments, totalMinor: 150_00 })
   },
 }

@@ -21,7 +21,7 @@ export function LanguagesCard() {
   const { draft, seen, isDirty, set, forget } = useDraft('languages', draftOf(stored))
   const read = languages.map(language => ({ language, ...readLines(draft.lines[language] ?? '', language) }))
   // Names in the languages of a later release stay.
-  const names = [...read.flatMap(own => own.names), ...seen.names.filter(own => !knownLanguage(own.language))]
+  const names = [...read.flatMap(language => language.names), ...seen.names.filter(name => !knownLanguage(name.language))]
   const save = useAction(async () => {
     const { lines: _, ...before } = seen
     await terminal.settings.setLanguages({

@@ -2,7 +2,7 @@ import { type OwnName, ownName } from '#shared/base/venue-languages'
 
 /** A language's names as the manager edits them: `Stalls = Parkett`, one a line. */
 export const linesOf = (names: readonly OwnName[], language: string): string =>
-  names.flatMap(own => (own.language === language ? `${own.name} = ${own.text}` : [])).join('\n')
+  names.flatMap(name => (name.language === language ? `${name.name} = ${name.text}` : [])).join('\n')
 
 /** Reads such lines, or two columns pasted from a spreadsheet. `wrongLine` is the first that cannot be read, from 1. */
 export function readLines(typed: string, language: string): { names: OwnName[]; wrongLine?: number } {

@@ -95,7 +95,7 @@ export function DayOverview({
           label={text.day}
           labelShown={false}
           value={String(day)}
-          options={[...days.keys()].map(own => ({ value: String(own), label: dayInWords(own) }))}
+          options={[...days.keys()].map(day => ({ value: String(day), label: dayInWords(day) }))}
           onValue={value => showDay(Number(value))}
         />
       }

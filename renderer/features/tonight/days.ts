@@ -41,6 +41,6 @@ export const wasPostponedFrom = (
 
 /** The performance that the staff are working for: the first that still sells, or else the day's last. */
 export function upcoming<Row extends Timed>(events: readonly Row[], nowMs: number): Row | undefined {
-  const ahead = events.filter(own => own.status === 'on-sale' && salesEndMs(own) > nowMs)
+  const ahead = events.filter(event => event.status === 'on-sale' && salesEndMs(event) > nowMs)
   return ahead.find(({ end }) => !end) ?? ahead[0] ?? events.at(-1)
 }

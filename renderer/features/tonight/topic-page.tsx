@@ -45,18 +45,18 @@ export function TopicPage(props: {
       }
     >
       <nav aria-label={text.topics} className="-mt-2 flex shrink-0 gap-1 border-line border-b print:hidden">
-        {topics.map(own => (
+        {topics.map(candidate => (
           <Link
-            key={own.path}
-            href={tonightPath(eventId, own.path)}
-            aria-current={own === topic ? 'page' : undefined}
+            key={candidate.path}
+            href={tonightPath(eventId, candidate.path)}
+            aria-current={candidate === topic ? 'page' : undefined}
             onClick={click => click.detail > 0 && click.currentTarget.blur()}
             className={classes(
               '-mb-px flex h-8 items-center whitespace-nowrap border-b-2 px-2 text-label',
-              own === topic ? 'border-accent text-accent' : 'border-transparent text-ink-soft hover:text-ink',
+              candidate === topic ? 'border-accent text-accent' : 'border-transparent text-ink-soft hover:text-ink',
             )}
           >
-            {own.name(laterText)}
+            {candidate.name(laterText)}
           </Link>
         ))}
       </nav>

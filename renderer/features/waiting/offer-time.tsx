@@ -25,9 +25,9 @@ export function OfferTime({ minutes }: { minutes: number }) {
         labelShown={false}
         size="small"
         value={String(minutes)}
-        options={[...new Set([...choices, minutes])].map(own => ({
-          value: String(own),
-          label: inWords(own),
+        options={[...new Set([...choices, minutes])].map(choice => ({
+          value: String(choice),
+          label: inWords(choice),
         }))}
         onValue={run}
       />

@@ -69,7 +69,7 @@ function problemsOf(draft: Draft, entries: readonly WaitingListRow[], isKnown: b
   const whoIs = (one: { name: string; phone?: string | undefined }) =>
     joined(one.name + nationalNumber(one.phone ?? ''))
   const isListed = entries.some(
-    own => !['bought', 'lapsed'].includes(own.standing) && whoIs(own) === whoIs(draft),
+    entry => !['bought', 'lapsed'].includes(entry.standing) && whoIs(entry) === whoIs(draft),
   )
   return {
     ...(phone && isListed && { name: text.listed }),
@@ -101,7 +101,7 @@ export function WaitingListForm(props: {
   const known = picked?.name === draft.name.trim() ? picked : undefined
   const [ids] = useState(() => ({ customer: createTryIds(), entry: createTryIds() }))
   const { doubles, areAllShown } = useLikelyDoubles(draft)
-  const isSeated = list.ticketTypes.some(own => own.isSeated && ['', own.type].includes(draft.ticketType))
+  const isSeated = list.ticketTypes.some(ticketType => ticketType.isSeated && ['', ticketType.type].includes(draft.ticketType))
 
   const { state, busy, run } = useAction(async () => {
     if (!known && !(await areAllShown())) return

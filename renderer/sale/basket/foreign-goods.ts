@@ -10,7 +10,7 @@ export function dropForeignGoods(
 ): void {
   const { picks, goods } = till.getState()
   const currency = heldCurrency ?? picks[0]?.currency
-  if (currency === undefined || goods.every(own => own.currency === currency)) return
+  if (currency === undefined || goods.every(item => item.currency === currency)) return
   till.setState({ goods: [] })
   notify({ tone: 'warn', ...basketText.goods.otherCurrency })
 }

@@ -58,20 +58,20 @@ export function createMessages(options: PlacesOptions) {
     notify(undefined)
     till.setState(state => ({
       underWay: state.underWay + 1,
-      asked: [...state.asked, ...asked.map(own => ({ ...own, answered: false }))],
+      asked: [...state.asked, ...asked.map(request => ({ ...request, answered: false }))],
     }))
-    const refers = (own: PlaceId) => asked.some(place => isSamePlace(place, own))
+    const refers = (candidate: PlaceId) => asked.some(place => isSamePlace(place, candidate))
     queue = queue.then(async () => {
       try {
         await work()
         till.setState(state => ({
           asked: stillAsked(
-            state.asked.map(own => (refers(own) ? { ...own, answered: true } : own)),
+            state.asked.map(request => (refers(request) ? { ...request, answered: true } : request)),
             lines(),
           ),
         }))
       } catch (failure) {
-        till.setState(state => ({ asked: state.asked.filter(own => !refers(own)) }))
+        till.setState(state => ({ asked: state.asked.filter(request => !refers(request)) }))
         if (isRefusal(failure, 'HOLD_EXPIRED') && !basket()) till.setState({ basketId: undefined })
         notify({ ...noticeOf({ failure, lines: about, ...(await otherwise(failure)) }), stopsEnter: true })
       } finally {
@@ -115,7 +115,7 @@ export function createMessages(options: PlacesOptions) {
           })
           till.setState({ picks: [] })
           // The notice also stops an Enter that was pressed before the cashier could see these seats.
-          const view = viewNotice(held.lines.filter(line => !staying.some(own => isSamePlace(own, line))))
+          const view = viewNotice(held.lines.filter(line => !staying.some(place => isSamePlace(place, line))))
           if (view) notify(view)
           await onHeld(held)
           for (const own of held.released ?? []) notify(releasedNotice(own, timeZone()))

@@ -46,7 +46,7 @@ describe('toggleSeat', () => {
     const first = await terminal.next('hold')
     const { basketId, orderId } = till.getState()
     expect(first.input).toEqual({ basketId, orderId, wanted: [seatNine] })
-    expect(till.getState().asked.map(own => own.slot)).toEqual([9, 10])
+    expect(till.getState().asked.map(request => request.slot)).toEqual([9, 10])
     expect(terminal.calls).toHaveLength(1)
     await first.answer(shows([heldSeat(9)]))
     const second = await terminal.next('hold')

@@ -21,7 +21,7 @@ export function createPlaces(options: PlacesOptions) {
     /** Holds a seat, or drops it when it is held already. */
     toggleSeat(seat: SeatChoice) {
       const { asked } = till.getState()
-      if (!isOpen() || asked.some(own => isSamePlace(own, seat))) return settled()
+      if (!isOpen() || asked.some(request => isSamePlace(request, seat))) return settled()
       if (lines().some(line => isSamePlace(line, seat))) return drop([seat])
       const { eventId, areaId, slot, ticketType, priceType } = seat
       return hold([{ pick: 'slot', eventId, areaId, slot, ticketType, priceType }])
@@ -99,7 +99,7 @@ export function createPlaces(options: PlacesOptions) {
     takeAway(kind: Pick<Picked, 'eventId' | 'ticketType' | 'priceType'>, count = 1) {
       if (!isOpen()) return settled()
       const { picks } = till.getState()
-      if (picks.some(own => sameKind(own, kind))) {
+      if (picks.some(pick => sameKind(pick, kind))) {
         notify(undefined)
         till.setState({ picks: withoutPick(picks, kind, count) })
         return settled()
@@ -164,20 +164,20 @@ function holdingTheFree({ till, selling }: PlacesOptions, taken: PlaceId[]): typ
   return async input => {
     for (;;) {
       const wanted = input.wanted.filter(
-        want => want.pick !== 'slot' || !taken.some(own => isSamePlace(own, want)),
+        want => want.pick !== 'slot' || !taken.some(place => isSamePlace(place, want)),
       )
       try {
         return await selling.hold({ ...input, wanted })
       } catch (failure) {
         const more = isRefusal(failure, 'SEAT_TAKEN') ? failure.data.taken.map(placeLost) : []
         const isAnyLeft = wanted.some(
-          want => want.pick !== 'slot' || !more.some(own => isSamePlace(own, want)),
+          want => want.pick !== 'slot' || !more.some(place => isSamePlace(place, want)),
         )
         if (more.length === 0 || !isAnyLeft) throw failure
         taken.push(...more.map(placeOf))
         // Stop showing the taken seats as requested.
         till.setState(state => ({
-          asked: state.asked.filter(own => !more.some(place => isSamePlace(place, own))),
+          asked: state.asked.filter(request => !more.some(place => isSamePlace(place, request))),
         }))
       }
     }

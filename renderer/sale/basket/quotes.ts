@@ -78,7 +78,7 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
       }
     },
     remove(code: string) {
-      till.setState(state => ({ vouchers: state.vouchers.filter(own => own !== code) }))
+      till.setState(state => ({ vouchers: state.vouchers.filter(voucher => voucher !== code) }))
       return renew()
     },
   }

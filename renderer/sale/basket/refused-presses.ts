@@ -11,7 +11,7 @@ const readsWithinMs = 1200
  */
 export function refusedPresses(now = () => performance.now()) {
   let last = { more: [] as Extract<Wanted, { pick: 'any' }>[], atMs: 0 }
-  return (wanted: readonly Wanted[], own: readonly { priceType: string }[], askedAtMs: number): Wanted[] => {
+  return (wanted: readonly Wanted[], heldTickets: readonly { priceType: string }[], askedAtMs: number): Wanted[] => {
     const request = requestOf(wanted)
     if (!request) return [...wanted]
     const { eventId, ticketType } = request
@@ -20,7 +20,7 @@ export function refusedPresses(now = () => performance.now()) {
         one.eventId === eventId && one.ticketType === ticketType && askedAtMs < last.atMs + readsWithinMs,
     )
     const pressed = [...request.priceTypes]
-    for (const { priceType } of own) pressed.splice(Math.max(0, pressed.indexOf(priceType)), 1)
+    for (const { priceType } of heldTickets) pressed.splice(Math.max(0, pressed.indexOf(priceType)), 1)
     const more = pressed.map(priceType => ({
       pick: 'any' as const,
       eventId,

@@ -136,7 +136,7 @@ export function stop(
 
 /** The tickets that come back, as the order has them. */
 export function givenLines({ order, places }: Pick<Exchange, 'order' | 'places'>): TicketLine[] {
-  return order ? keptLines(order).filter(line => places.some(own => isSamePlace(own, line))) : []
+  return order ? keptLines(order).filter(line => places.some(place => isSamePlace(place, line))) : []
 }
 
 /** Updates the exchange's order. Tickets that somebody else removed from the order leave the exchange too. */
@@ -148,6 +148,6 @@ export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeS
   const left = givenLines({ ...exchange, order })
   const isAsBefore = exchange.isReserved ? order.status === 'reserved' : hasValidTickets(order)
   if (!isAsBefore || (left.length === 0 && exchange.places.length > 0)) return stop(exchange, 'overtaken')
-  const places = exchange.places.filter(own => left.some(line => isSamePlace(line, own)))
+  const places = exchange.places.filter(place => left.some(line => isSamePlace(line, place)))
   return { exchange: { ...exchange, order, places } }
 }

@@ -219,7 +219,7 @@ export function createExchanging(options: ExchangingOptions) {
     follow({ payments }: Order) {
       const { exchange } = exchanges.getState()
       if (exchange?.stands.is !== 'card' || isAsking) return
-      if (payments.find(own => own.paymentId === exchange.cardPaymentId)?.status !== 'refund-due') return
+      if (payments.find(payment => payment.paymentId === exchange.cardPaymentId)?.status !== 'refund-due') return
       backToChoosing()
       exchanges.setState(stop(exchange, 'settledThere'))
     },
@@ -252,7 +252,7 @@ function exchangedOf(
     (sum, { amountMinor, tenderedMinor = amountMinor }) => sum + tenderedMinor - amountMinor,
     0,
   )
-  const refunds = order.refunds.filter(own => own.operationId === operationId)
+  const refunds = order.refunds.filter(refund => refund.operationId === operationId)
   return {
     orderId,
     number,
@@ -271,7 +271,7 @@ function exchangedOf(
 function notMade({ currency }: Exchange, settlement: Settlement = { payments: [] }) {
   const { what, next } = tillText.exchange.notMade
   const cashMinor = sum(
-    settlement.payments.map(own => (own.method === 'cash' ? (own.tenderedMinor ?? own.amountMinor) : 0)),
+    settlement.payments.map(payment => (payment.method === 'cash' ? (payment.tenderedMinor ?? payment.amountMinor) : 0)),
   )
   const cash = currency && cashMinor > 0 && cardMinorOf(settlement) === 0 && formatMoney(cashMinor, currency)
   return { tone: 'warn' as const, what, next: next(cash || undefined) }

@@ -114,8 +114,8 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     const { lines, number, currency, status } = order
     // The card's own payment, or one that replaced it.
     const isDeposited = order.payments
-      .slice(order.payments.findIndex(own => own.paymentId === paymentId))
-      .some(own => own.takenIn)
+      .slice(order.payments.findIndex(payment => payment.paymentId === paymentId))
+      .some(payment => payment.takenIn)
     if (isDeposited || (status !== 'released' && status !== 'reserved')) {
       till.setState({ lastSale: lastSaleOf({ order, changeMinor: changeMinorOf(order) }, false) })
       return

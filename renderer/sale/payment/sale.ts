@@ -167,7 +167,7 @@ export const canBeUndone = ({ as, depositMinor, isPickUp }: LastSale): boolean =
 /** The cash that a customer handed over for a sale, without earlier deposits. */
 export const cashPaymentsOf = ({ payments }: Pick<Order, 'payments'>): Payment[] =>
   payments.filter(
-    own => own.method === 'cash' && own.status === 'captured' && !own.isDeposit && own.amountMinor > 0,
+    payment => payment.method === 'cash' && payment.status === 'captured' && !payment.isDeposit && payment.amountMinor > 0,
   )
 
 /** Summarizes a receipt for the screen. */
@@ -221,9 +221,9 @@ function aboutOf(order: Order): string {
 
 /** The change due from the cash that was taken last: for the sale, or for the latest deposit of an unpaid order. */
 export function changeMinorOf(order: Order): number {
-  const latest = order.status === 'reserved' && order.payments.findLast(own => own.takenIn)?.takenIn
+  const latest = order.status === 'reserved' && order.payments.findLast(payment => payment.takenIn)?.takenIn
   return order.payments
-    .filter(own => (latest ? own.takenIn === latest : !own.isDeposit))
+    .filter(payment => (latest ? payment.takenIn === latest : !payment.isDeposit))
     .reduce(
       (sum, { method, status, amountMinor: paidMinor, tenderedMinor = paidMinor }) =>
         method === 'cash' && status !== 'declined' ? sum + tenderedMinor - paidMinor : sum,

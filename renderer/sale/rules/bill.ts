@@ -86,7 +86,7 @@ export function billOf(
   picked: readonly Picked[],
   { charges, discounts, goods = [] }: Pricing = plainPrices,
 ): Bill {
-  const picks = picked.map(own => ({ ...own, ...ticketCharges(own, charges) }))
+  const picks = picked.map(pick => ({ ...pick, ...ticketCharges(pick, charges) }))
   const groups: BillGroup[] = []
   for (const line of basket?.lines ?? []) addHeld(groupOf(groups, line), line)
   for (const own of picks)
@@ -137,11 +137,11 @@ function addHeld(group: BillGroup, line: TicketLine) {
   }
   const priceMinor = line.repriced ? line.priceMinor : (line.partyMinor ?? line.priceMinor)
   const known = group.lines.findIndex(
-    own =>
-      own.kind === 'places' &&
-      sameKind(own.of, line) &&
-      own.of.priceMinor === priceMinor &&
-      !own.held[0]?.season === !line.season,
+    candidate =>
+      candidate.kind === 'places' &&
+      sameKind(candidate.of, line) &&
+      candidate.of.priceMinor === priceMinor &&
+      !candidate.held[0]?.season === !line.season,
   )
   const own = group.lines[known]
   if (own?.kind === 'places') group.lines[known] = { ...own, count: own.count + 1, held: [...own.held, line] }

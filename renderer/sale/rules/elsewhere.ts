@@ -28,12 +28,12 @@ const mostOffered = 3
 export function elsewhere(
   { inventory, offers }: { inventory: PlannedInventory; offers: readonly Offer[] },
   request: TicketRequest,
-  own: readonly PlaceId[],
+  ownPlaces: readonly PlaceId[],
   together = false,
 ): Elsewhere[] {
   const { priceTypes, accessible } = request
-  const parts = seatedParts(inventory, own)
-  const rest = priceTypes.slice(own.length)
+  const parts = seatedParts(inventory, ownPlaces)
+  const rest = priceTypes.slice(ownPlaces.length)
   const leftOfType = (type: TicketType): number => {
     const kind = accessible > 0 ? 'wheelchairs' : 'seats'
     const zones = type.sells.by === 'zones' ? type.sells.zones : []
@@ -55,7 +55,7 @@ export function elsewhere(
   const whole = seated.filter(other => hasRoom(other, priceTypes.length, accessible))
   const found = [
     ...whole.map(other => ({ ...other, is: 'all' as const, tickets: priceTypes })),
-    ...(whole.length > 0 || own.length === 0 ? [] : seated)
+    ...(whole.length > 0 || ownPlaces.length === 0 ? [] : seated)
       .filter(other => hasRoom(other, rest.length, 0))
       .map(other => ({ ...other, is: 'rest' as const, tickets: rest })),
     ...(accessible > 0 ? [] : standing).map(other => ({ ...other, is: 'rest' as const, tickets: rest })),
@@ -63,7 +63,7 @@ export function elsewhere(
   const here = onSale.find(({ type }) => type.type === request.ticketType)
   const most = found.length > 0 ? here : [...onSale].sort((a, b) => b.left - a.left)[0]
   const fewer = [...new Set([here, most])].flatMap(part => {
-    const hasMore = part && part.left > own.length && part.left < priceTypes.length
+    const hasMore = part && part.left > ownPlaces.length && part.left < priceTypes.length
     return hasMore && accessible === 0
       ? [{ ...part, is: 'fewer' as const, tickets: priceTypes.slice(0, part.left) }]
       : []
@@ -79,4 +79,4 @@ export function elsewhere(
 }
 
 const sellsAll = ({ prices }: TicketType, priceTypes: readonly string[]) =>
-  priceTypes.every(own => prices.some(({ priceType }) => priceType === own))
+  priceTypes.every(candidate => prices.some(({ priceType }) => priceType === candidate))

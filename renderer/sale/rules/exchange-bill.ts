@@ -13,7 +13,7 @@ export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLin
     bill.groups.flatMap(({ lines }) => lines.flatMap(ticketsIn)),
   )
   const before = keptLines(order)
-  const staying = before.filter(line => !given.some(own => isSamePlace(own, line)))
+  const staying = before.filter(line => !given.some(place => isSamePlace(place, line)))
   const differenceMinor = withLinesInstead(order, given, taken).totalMinor - order.totalMinor
   const givenMinor = given.reduce((sum, { priceMinor }) => sum + priceMinor, 0)
   const savingMinor = given.some(line => line.season) ? ticketsMinor(taken) - bill.ticketsMinor : 0

@@ -69,7 +69,7 @@ export const keysBeyond = (keys: readonly PriceKey[]): PriceKey[] =>
 
 /** The price of `type` for `priceType`. Falls back to the first price that one person alone can have. */
 export function priceFor({ type, prices }: TicketType, priceType?: string): Price {
-  const price = prices.find(own => own.priceType === priceType) ?? prices.find(isForOne) ?? prices[0]
+  const price = prices.find(price => price.priceType === priceType) ?? prices.find(isForOne) ?? prices[0]
   if (!price) throw new Error(`The ticket type ${type} has no price`)
   return price
 }

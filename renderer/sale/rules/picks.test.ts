@@ -40,7 +40,7 @@ describe('repriced', () => {
       state: 'on-sale' as const,
     }
     const elsewhere = picked(1, { eventId: 'other' })
-    const prices = repriced([picked(1), elsewhere, picked(1, child)], [type]).map(own => own.priceMinor)
+    const prices = repriced([picked(1), elsewhere, picked(1, child)], [type]).map(pick => pick.priceMinor)
     expect(prices).toEqual([3_000, 2_800, 1_400])
   })
 })

@@ -79,17 +79,17 @@ export function pickedCount(picks: readonly Picked[]): number {
 export function withPick(picks: readonly Picked[], more: Picked): Picked[] {
   const count = Math.min(more.count, mostAtOnce - pickedCount(picks))
   if (count <= 0) return [...picks]
-  const known = picks.find(own => sameKind(own, more))
+  const known = picks.find(pick => sameKind(pick, more))
   if (!known) return [...picks, { ...more, count }]
-  return picks.map(own => (own === known ? { ...own, count: own.count + count } : own))
+  return picks.map(pick => (pick === known ? { ...pick, count: pick.count + count } : pick))
 }
 
 /** `picks` with `count` of a kind taken away, but no less than a whole party. */
 export function withoutPick(picks: readonly Picked[], kind: Kind, count = 1): Picked[] {
-  return picks.flatMap(own => {
-    if (!sameKind(own, kind)) return [own]
-    const left = own.count - Math.max(count, own.party ?? 1)
-    return left > 0 ? [{ ...own, count: left }] : []
+  return picks.flatMap(pick => {
+    if (!sameKind(pick, kind)) return [pick]
+    const left = pick.count - Math.max(count, pick.party ?? 1)
+    return left > 0 ? [{ ...pick, count: left }] : []
   })
 }
 
@@ -101,9 +101,9 @@ export function listedPrice(kind: Kind, types: readonly TicketType[]): Price | u
 
 /** `picks` at the prices `types` have now. Events other than that of `types` keep theirs. */
 export function repriced(picks: readonly Picked[], types: readonly TicketType[]): Picked[] {
-  return picks.map(own => {
-    const { priceMinor, party, fromCount } = listedPrice(own, types) ?? own
-    return { ...own, priceMinor, party, fromCount }
+  return picks.map(pick => {
+    const { priceMinor, party, fromCount } = listedPrice(pick, types) ?? pick
+    return { ...pick, priceMinor, party, fromCount }
   })
 }
 

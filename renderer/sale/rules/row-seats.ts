@@ -55,11 +55,11 @@ function sectionsInWords(places: readonly { areaName: string; placeLabel: string
   const shown = places.slice(0, most)
   const inArea = (area: string) => {
     const labels = shown
-      .filter(own => own.areaName === area && own.placeLabel !== area)
-      .map(own => own.placeLabel)
+      .filter(line => line.areaName === area && line.placeLabel !== area)
+      .map(line => line.placeLabel)
     return [named(area), placesInWords(labels, labels.length)].filter(Boolean).join(', ')
   }
-  const said = [...new Set(shown.map(own => own.areaName))].map(inArea).join('; ')
-  const more = places.slice(most).filter(own => own.placeLabel !== own.areaName).length
+  const said = [...new Set(shown.map(line => line.areaName))].map(inArea).join('; ')
+  const more = places.slice(most).filter(place => place.placeLabel !== place.areaName).length
   return more > 0 ? placeText.andMore(said, more) : said
 }

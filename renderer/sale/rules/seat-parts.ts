@@ -12,7 +12,7 @@ import type { PlaceId } from './places'
  */
 export function seatedParts(
   { event, areas, stages, plan }: PlannedInventory,
-  own: readonly PlaceId[],
+  ownPlaces: readonly PlaceId[],
   unwanted: readonly PlaceId[] = [],
 ): SeatedPart[] {
   const statesOf = new Map(areas.map(({ area, states }) => [area.areaId, states]))
@@ -22,7 +22,7 @@ export function seatedParts(
     const states = statesOf.get(areaId) ?? ''
     const slotsOf = (places: readonly PlaceId[]) =>
       new Set(places.filter(p => p.eventId === event.eventId && p.areaId === areaId).map(({ slot }) => slot))
-    const mine = slotsOf(own)
+    const mine = slotsOf(ownPlaces)
     const others = slotsOf(unwanted)
     const hasNoClaim = (slot: number) => canBeTaken(states[slot]) || states[slot] === slotState.ended
     return {

@@ -122,13 +122,13 @@ describe('what is left', () => {
   it('is the same after any changes as when it is counted anew', () => {
     const states = fc.string({ unit: fc.constantFrom('.', 'h', 's', 'r', 'b'), minLength: 5, maxLength: 5 })
     const places = fc.array(fc.record({ areaId: fc.constant('stalls'), slot: fc.nat(4) }), { maxLength: 3 })
-    const zones = fc.subarray(['A', 'B']).map(own => new Set(own))
+    const zones = fc.subarray(['A', 'B']).map(zones => new Set(zones))
     const views = fc
       .record({ states, ours: places, asked: places, zonesOnSale: zones })
       .map(({ states: own, ...more }) => view({ ...more, areas: [hallArea(stalls, own)] }))
     fc.assert(
-      fc.property(fc.array(views, { minLength: 1, maxLength: 6 }), own => {
-        const [grown, fresh] = [boardOf(...own), boardOf(own.at(-1) ?? view())]
+      fc.property(fc.array(views, { minLength: 1, maxLength: 6 }), sequence => {
+        const [grown, fresh] = [boardOf(...sequence), boardOf(sequence.at(-1) ?? view())]
         expect(grown.looks).toEqual(fresh.looks)
         expect(grown.zones).toEqual(fresh.zones)
       }),

@@ -80,12 +80,12 @@ export function createBoard(plan: Plan): Board {
     return zone && area && !marksOf(plan, index).insteadOf ? [zone, area] : []
   }
 
-  function show(index: number, own: number) {
+  function show(index: number, next: number) {
     const before = looks[index]
-    if (before === own) return
-    looks[index] = own
+    if (before === next) return
+    looks[index] = next
     changed.add(index)
-    const more = Number(own === look.free) - Number(before === look.free)
+    const more = Number(next === look.free) - Number(before === look.free)
     if (more !== 0) for (const places of placesOf(index)) places.left += more
   }
 
@@ -208,5 +208,5 @@ function overridesOf(
 }
 
 function sameSet(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
-  return a === b || (a.size === b.size && [...a].every(own => b.has(own)))
+  return a === b || (a.size === b.size && [...a].every(item => b.has(item)))
 }

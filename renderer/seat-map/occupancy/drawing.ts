@@ -27,7 +27,7 @@ const drawingOrder: readonly Look[] = [
   ...[look.returning, look.asked, look.unknown, look.ours],
 ]
 /** Each look's index in `drawingOrder`. */
-const placeInOrder = Uint8Array.from(drawingOrder, (_, own) => drawingOrder.indexOf(own as Look))
+const placeInOrder = Uint8Array.from(drawingOrder, (_, index) => drawingOrder.indexOf(index as Look))
 /** From this pitch on (CSS pixels), free seats show their numbers too. */
 const numbersFromPitch = 24
 /** Below this pitch a number would cover the colour of a seat in the basket. */
@@ -82,17 +82,17 @@ function drawHolds(ctx: Context, scene: Scene, board: Board, seats: readonly num
 function drawLook(
   ctx: Context,
   scene: Scene,
-  own: Look,
+  seatLook: Look,
   colour: number,
   seats: readonly number[],
   ink?: Ink,
 ) {
-  const half = halfOf[own]
+  const half = halfOf[seatLook]
   // Enlarged seats overlap their neighbours, so a border in the background colour separates them.
   if (half > 0.4) square(ctx, scene, seats, half + 0.1, { fill: scene.palette.ground })
   // Wheelchair places are round in every state: neither a colour nor a mark is enough at thirteen pixels.
   const isWheelchair = (index: number) => scene.plan.kind[index] === wheelchair
-  const how = { ...inkOf(own, scene.palette, colour), ...ink }
+  const how = { ...inkOf(seatLook, scene.palette, colour), ...ink }
   square(
     ctx,
     scene,
@@ -101,13 +101,13 @@ function drawLook(
     how,
   )
   disc(ctx, scene, seats.filter(isWheelchair), half + 0.04, how)
-  if (!isPlain(scene)) drawMarks(ctx, scene, own, colour, seats)
+  if (!isPlain(scene)) drawMarks(ctx, scene, seatLook, colour, seats)
 }
 
 /** The fill and outline for a look. */
-function inkOf(own: Look, palette: Palette, colour: number): Ink {
+function inkOf(seatLook: Look, palette: Palette, colour: number): Ink {
   const { surface, accent, danger, block, other, ours } = palette
-  switch (own) {
+  switch (seatLook) {
     case look.free:
       return { fill: palette.zones[colour]?.fill, line: palette.zones[colour]?.line }
     case look.gone:
@@ -132,9 +132,9 @@ function inkOf(own: Look, palette: Palette, colour: number): Ink {
 }
 
 /** Draws a look's mark on its seats, so that no state is shown by colour alone. */
-function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats: readonly number[]) {
+function drawMarks(ctx: Context, scene: Scene, seatLook: Look, colour: number, seats: readonly number[]) {
   const { palette, plan } = scene
-  if (own === look.free) {
+  if (seatLook === look.free) {
     const on = palette.zones[colour]?.on
     const ofKind = (kind: number) => seats.filter(index => plan.kind[index] === kind)
     circle(ctx, scene, ofKind(wheelchair), 0.17, on)
@@ -145,9 +145,9 @@ function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats:
       const others = seats.filter(index => !marked.includes(plan.kind[index] ?? -1))
       numbers(ctx, scene, others, on)
     }
-  } else if (own === look.overdue) clockHands(ctx, scene, seats, 0.22, palette.ink)
-  else if (own === look.other) dot(ctx, scene, seats, 0.11, palette.other.ring)
-  else if (own === look.unknown) words(ctx, scene, seats, () => '?', palette.danger)
-  else if (own === look.ours && pitchOf(scene) >= ownNumbersFromPitch)
+  } else if (seatLook === look.overdue) clockHands(ctx, scene, seats, 0.22, palette.ink)
+  else if (seatLook === look.other) dot(ctx, scene, seats, 0.11, palette.other.ring)
+  else if (seatLook === look.unknown) words(ctx, scene, seats, () => '?', palette.danger)
+  else if (seatLook === look.ours && pitchOf(scene) >= ownNumbersFromPitch)
     numbers(ctx, scene, seats, palette.ours.on)
 }

@@ -144,7 +144,7 @@ describe('a person', () => {
       fc.property(fc.array(fc.tuple(key, gap), { minLength: 1, maxLength: 40 }), presses => {
         const keys = keysOf(`${presses.map(([own]) => own).join('')}\r`)
         const gaps = [...presses.map(([, gapMs]) => gapMs), 67]
-        expect(hear(keys, gaps)).toEqual({ typed: keys.map(own => own.key), scans: [] })
+        expect(hear(keys, gaps)).toEqual({ typed: keys.map(key => key.key), scans: [] })
       }),
     )
   })

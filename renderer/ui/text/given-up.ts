@@ -19,7 +19,7 @@ export function givenUpWords(sale: LostSale, timeZone: string): { facts: string;
   const { action, currency, customerName, totalMinor } = sale
   const left = sale.settled?.left
   const steps = action
-    ? (left?.actions ?? [action]).map(own => ordersText.what[own] ?? ordersText.otherStep)
+    ? (left?.actions ?? [action]).map(action => ordersText.what[action] ?? ordersText.otherStep)
     : []
   const money = left?.money.map(part => moneyWords(part, currency)) ?? [
     totalMinor > 0 && formatMoney(totalMinor, currency),

@@ -35,10 +35,10 @@ export function cashSections(
             [row],
           ),
     ),
-    ...(cashOut ?? []).map(own =>
+    ...(cashOut ?? []).map(movement =>
       amount(
-        `${own.amountMinor > 0 ? text.reversal : text.movements['petty-cash']}: ${own.reason}`,
-        own.amountMinor,
+        `${movement.amountMinor > 0 ? text.reversal : text.movements['petty-cash']}: ${movement.reason}`,
+        movement.amountMinor,
       ),
     ),
   ]
@@ -84,7 +84,7 @@ export function countSections(
 ): PaperSection[] {
   const { text, time, person, amount } = writerOf(words, currency)
   const besideCash = ({ cardMachines = [], vouchers }: Omit<Counted, 'cash'>) => [
-    ...cardMachines.map(own => amount(text.cardMachine(own.terminalId), own.amountMinor)),
+    ...cardMachines.map(cardMachine => amount(text.cardMachine(cardMachine.terminalId), cardMachine.amountMinor)),
     ...fact(text.vouchers, vouchers?.toString()),
   ]
   const lines = counts.flatMap(({ cash, at, by, wasProvisional, ...others }, n): PaperLine[] => [
@@ -97,10 +97,10 @@ export function countSections(
       look: 'text',
     },
   ])
-  const spots = spotCounts.flatMap((own): PaperLine[] => [
-    amount(text.spotCount, own.cashMinor),
-    amount(text.difference(own.differenceMinor), own.differenceMinor),
-    { label: `${time(own.at)} · ${person(own.by)}`, look: 'text' },
+  const spots = spotCounts.flatMap((spotCount): PaperLine[] => [
+    amount(text.spotCount, spotCount.cashMinor),
+    amount(text.difference(spotCount.differenceMinor), spotCount.differenceMinor),
+    { label: `${time(spotCount.at)} · ${person(spotCount.by)}`, look: 'text' },
   ])
   return section(text.counts, [...spots, ...lines])
 }

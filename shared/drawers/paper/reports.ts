@@ -103,7 +103,7 @@ function figureSections(
         ]
     const all = [...moneySections(figures, writer), ...cashSections(shift, figures, writer, rest), ...sales]
     if (report.sections.length === 1) return all
-    return all.map(own => ({ ...own, title: `${own.title} · ${figures.currency}` }))
+    return all.map(section => ({ ...section, title: `${section.title} · ${figures.currency}` }))
   })
   const redeemed = isBlind(report) ? undefined : sum(report.sections.map(({ vouchers }) => vouchers))
   return [

@@ -65,7 +65,7 @@ const selectedRows = ({ rows }: PlanSection, { seats }: Selection): PlanRow[] =>
 export function withRowsIn(plan: HallPlan, section: PlanSection, added: readonly PlanRow[]): HallPlan {
   const rows = [...section.rows]
   for (const row of added) {
-    const at = rows.findIndex(own => own.label === row.label && own.isTable === row.isTable)
+    const at = rows.findIndex(candidate => candidate.label === row.label && candidate.isTable === row.isTable)
     const same = rows[at]
     if (same) rows[at] = { ...same, seats: row.seats.reduce(inserted, same.seats) }
     else rows.push(row)

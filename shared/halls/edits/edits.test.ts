@@ -38,7 +38,7 @@ const seat = (of: HallPlan, typed: string) => {
   if (!found) throw new Error(`no seat ${typed}`)
   return found
 }
-const labels = (of: HallPlan, row = 0) => of.sections[0]?.rows[row]?.seats.map(own => own.label).join(' ')
+const labels = (of: HallPlan, row = 0) => of.sections[0]?.rows[row]?.seats.map(seat => seat.label).join(' ')
 const ids = (of: HallPlan) => Array.from(seatsIn(of), found => found.seat.seatId).sort()
 const kinds = (of: HallPlan) => problemsOf(of).map(({ kind }) => kind)
 const withAisleAfter = (of: HallPlan, typed: string) => {

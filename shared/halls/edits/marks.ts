@@ -104,7 +104,7 @@ export function withPlaceInstead(
   )
   const at = first.row.seats.indexOf(first.seat)
   const beside = [first.row.seats[at + seats.length], first.row.seats[at - 1]].find(
-    seat => seat?.kind === 'seat' && seats.some(own => distance(own, seat) < aisleFrom),
+    seat => seat?.kind === 'seat' && seats.some(other => distance(other, seat) < aisleFrom),
   )
   return {
     plan: withRows(plan, row => (row === first.row ? { ...row, seats: inserted(row.seats, place) } : row)),

@@ -63,12 +63,12 @@ const legRoom = 0.6
 export function tableAt(middle: Point, { seats, isRound }: { seats: number; isRound: boolean }): Seating {
   if (isRound) {
     const radius = Math.max(1.15, 0.6 / Math.sin(Math.PI / Math.max(2, seats)))
-    const circle = (count: number, own: number) =>
+    const circle = (count: number, circleRadius: number) =>
       series(count).map(n =>
         plus(
           middle,
           { x: Math.sin((2 * Math.PI * n) / count), y: -Math.cos((2 * Math.PI * n) / count) },
-          own,
+          circleRadius,
         ),
       )
     return { rows: [circle(seats, radius)], table: circle(24, radius - legRoom) }

@@ -57,12 +57,12 @@ export type Line = readonly [from: Point, to: Point]
 export function lineThrough({ section, row, seat }: FoundSeat, point: Point): Line {
   const place = row.seats.indexOf(seat)
   const [other = seat] = [row.seats[place + 1], row.seats[place - 1]]
-    .filter(own => own !== undefined)
+    .filter(neighbour => neighbour !== undefined)
     .sort((a, b) => dot(minus(heading(seat, b), heading(seat, a)), minus(point, seat)))
   const gap = plus(seat, minus(other, seat), 0.5)
   const across = behind(heading(seat, other))
   const depths = section.rows.flatMap(({ seats }) => {
-    const aside = seats.map(own => Math.abs(dot(minus(own, gap), behind(across))))
+    const aside = seats.map(seat => Math.abs(dot(minus(seat, gap), behind(across))))
     const nearest = seats[aside.indexOf(Math.min(...aside))]
     return nearest ? [dot(minus(nearest, gap), across)] : []
   })

@@ -42,7 +42,7 @@ function runOf(listed: PlanSeat[]): Omit<Run, 'depth'> {
   let length = 0
   const offsets = seats
     .map((seat, n) => (length += distance(seats[n - 1] ?? seat, seat)))
-    .map(own => own - length / 2)
+    .map(offset => offset - length / 2)
   const after = offsets.findIndex(offset => offset >= 0)
   const [a = first, b = first] = [seats[after - 1], seats[after]]
   return {

@@ -143,8 +143,8 @@ export function between(from: FoundSeat, to: FoundSeat): Selection {
 /** The place in `seats` that corresponds to a seat of another row: the same end, or else the nearest seat. */
 function placeLike({ row, seat }: FoundSeat, seats: readonly PlanSeat[]): number {
   const isAtEnd = row.seats.length > 1 && (seat === row.seats[0] || seat === row.seats.at(-1))
-  const far = seats.map((own, n) =>
-    isAtEnd && n > 0 && n < seats.length - 1 ? Infinity : distance(own, seat),
+  const far = seats.map((other, n) =>
+    isAtEnd && n > 0 && n < seats.length - 1 ? Infinity : distance(other, seat),
   )
   return far.indexOf(Math.min(...far))
 }

@@ -32,62 +32,62 @@ export function linesOf(found: Entries, venue: VenueTerms, words: Words, money: 
     parts.filter(Boolean).join(' · ').replaceAll('\n', ', ')
   switch (found.kind) {
     case 'customers':
-      return found.entries.map(own =>
+      return found.entries.map(entry =>
         line(
-          own.name,
-          own.email !== own.name && own.email,
-          own.phone,
-          own.address,
-          own.accessNeeds,
+          entry.name,
+          entry.email !== entry.name && entry.email,
+          entry.phone,
+          entry.address,
+          entry.accessNeeds,
           ...purposes.map(
             purpose =>
-              own.consents?.[purpose] &&
-              words.consent(words.purposes[purpose], own.consents[purpose].isGiven),
+              entry.consents?.[purpose] &&
+              words.consent(words.purposes[purpose], entry.consents[purpose].isGiven),
           ),
-          own.notes && shortened(own.notes),
+          entry.notes && shortened(entry.notes),
         ),
       )
     case 'events':
-      return found.entries.map(own =>
+      return found.entries.map(entry =>
         line(
-          own.name,
-          at(own.start),
-          own.isCancelled && words.questions.status.answers.cancelled,
-          !own.isOnSale && !own.isCancelled && words.draft,
-          own.location,
-          ...pricesOf(own, money),
+          entry.name,
+          at(entry.start),
+          entry.isCancelled && words.questions.status.answers.cancelled,
+          !entry.isOnSale && !entry.isCancelled && words.draft,
+          entry.location,
+          ...pricesOf(entry, money),
         ),
       )
     case 'tickets':
-      return found.entries.map(own =>
+      return found.entries.map(entry =>
         line(
-          own.order.number,
-          own.order.buyer?.name,
-          dated(performanceOf(own, venue), timeZone),
-          own.tickets.length > 1 && words.tickets(own.tickets.length),
-          priceNamesOf(own, money),
-          firstOf([...new Set(own.tickets.map((_, n) => placeText(own, n, venue)))]),
-          money(ticketsMinor(own.tickets), own.currency),
-          shortened(own.tickets.flatMap(({ code }) => code ?? []).join(', ')),
-          (own.at ?? own.order.at) &&
-            `${words.fields.soldAt} ${at(own.at ?? own.order.at ?? '').slice(0, 10)}`,
-          own.order.notes && shortened(own.order.notes),
-          own.isExchanged && words.exchanged,
-          own.splitOff !== undefined && words.splitOff(own.splitOff),
-          own.alsoExchanged !== undefined && words.alsoExchanged(own.alsoExchanged),
-          own.state !== 'paid' && words.questions.status.answers[own.state],
-          own.state !== 'paid' && own.order.paidMinor
-            ? words.deposit(money(own.order.paidMinor, own.currency))
+          entry.order.number,
+          entry.order.buyer?.name,
+          dated(performanceOf(entry, venue), timeZone),
+          entry.tickets.length > 1 && words.tickets(entry.tickets.length),
+          priceNamesOf(entry, money),
+          firstOf([...new Set(entry.tickets.map((_, n) => placeText(entry, n, venue)))]),
+          money(ticketsMinor(entry.tickets), entry.currency),
+          shortened(entry.tickets.flatMap(({ code }) => code ?? []).join(', ')),
+          (entry.at ?? entry.order.at) &&
+            `${words.fields.soldAt} ${at(entry.at ?? entry.order.at ?? '').slice(0, 10)}`,
+          entry.order.notes && shortened(entry.order.notes),
+          entry.isExchanged && words.exchanged,
+          entry.splitOff !== undefined && words.splitOff(entry.splitOff),
+          entry.alsoExchanged !== undefined && words.alsoExchanged(entry.alsoExchanged),
+          entry.state !== 'paid' && words.questions.status.answers[entry.state],
+          entry.state !== 'paid' && entry.order.paidMinor
+            ? words.deposit(money(entry.order.paidMinor, entry.currency))
             : undefined,
         ),
       )
     case 'gift-cards':
-      return found.entries.map(own =>
+      return found.entries.map(entry =>
         line(
-          own.code,
-          money(own.balanceMinor, own.currency),
-          until(own.until),
-          own.isCancelled && words.questions.status.answers.cancelled,
+          entry.code,
+          money(entry.balanceMinor, entry.currency),
+          until(entry.until),
+          entry.isCancelled && words.questions.status.answers.cancelled,
         ),
       )
     case 'vouchers':
@@ -139,7 +139,7 @@ interface Trial {
 
 /** The first entries of one fate. Below each stands what the venue has now, if that reads differently. */
 export function linesWith(fate: Fate, { found, verdicts, venue, words, money }: Trial): string[] {
-  const here = new Map(verdicts.here.map(own => [own.n, own]))
+  const here = new Map(verdicts.here.map(record => [record.n, record]))
   const lineOf = (entry: Entry) =>
     linesOf({ ...found, entries: [entry] } as Entries, venue, words, money).join()
   return [...found.entries.entries()]
@@ -154,8 +154,8 @@ export function linesWith(fate: Fate, { found, verdicts, venue, words, money }: 
           ? pricesOf(entry, money)
           : []
       const said = fate === 'kept' ? entry : after
-      const timeOf = (own: Entry, field: string) => {
-        const at = 'production' in own && (field === 'doors' || field === 'end') && own[field]
+      const timeOf = (entry: Entry, field: string) => {
+        const at = 'production' in entry && (field === 'doors' || field === 'end') && entry[field]
         return at ? localAt(Date.parse(at), venue.timeZone).slice(11) : undefined
       }
       const unshown = differingFields(said, before).map(field =>
@@ -198,8 +198,8 @@ function differingFields(said: Entry, had: Entry) {
 
 /** The purposes for which the venue keeps its own answer, against the file's. */
 function outweighed(said: Entry, kept: Entry) {
-  const [theirs, ours] = [said, kept].map(own => ('consents' in own ? own.consents : undefined))
-  return purposes.filter(own => theirs?.[own] && theirs[own].isGiven !== ours?.[own]?.isGiven)
+  const [theirs, ours] = [said, kept].map(entry => ('consents' in entry ? entry.consents : undefined))
+  return purposes.filter(purpose => theirs?.[purpose] && theirs[purpose].isGiven !== ours?.[purpose]?.isGiven)
 }
 
 /** What the names of a file's prices stand for. Empty if they are the venue's. */
@@ -232,7 +232,7 @@ export function proofTable(
         now,
         { tickets: now.tickets - old.tickets, minor: now.minor - old.minor },
         ...(hasChanges ? [changedHere] : []),
-      ].flatMap(own => [String(own.tickets), money(own.minor, currency)]),
+      ].flatMap(total => [String(total.tickets), money(total.minor, currency)]),
     ]),
   ]
 }

@@ -9,7 +9,7 @@ export function underAllHeadings(
   lines: readonly Line[],
 ): { headings: string[]; rows: Line[] } {
   const headings = [...first]
-  const known = new Set(first.filter(Boolean).map(own => own.toLowerCase()))
+  const known = new Set(first.filter(Boolean).map(heading => heading.toLowerCase()))
   function isHeadings(cells: readonly string[]): boolean {
     const alike = cells.filter(cell => cell && cell.length < 80 && known.has(cell.toLowerCase())).length
     return (
@@ -22,7 +22,7 @@ export function underAllHeadings(
     const columns: number[] = []
     for (const cell of cells) {
       const at = headings.findIndex(
-        (own, n) => own.toLowerCase() === cell.toLowerCase() && !columns.includes(n),
+        (heading, n) => heading.toLowerCase() === cell.toLowerCase() && !columns.includes(n),
       )
       columns.push(at < 0 ? headings.push(cell) - 1 : at)
     }
@@ -34,8 +34,8 @@ export function underAllHeadings(
     columns = columnsOf(line.cells)
     return []
   })
-  const isPlain = (own: readonly number[]) =>
-    own.length === headings.length && own.every((column, n) => column === n)
+  const isPlain = (columns: readonly number[]) =>
+    columns.length === headings.length && columns.every((column, n) => column === n)
   const rows = placed.map(({ line, columns: own }) => {
     if (isPlain(own)) return line
     const cells: string[] = []
@@ -57,10 +57,10 @@ interface Lists {
  * each under its own titles.
  */
 export function oneBelowTheOther({ headings, titles, rows }: Lists): Lists {
-  const starts = headings.flatMap((own, n) => (own && own === headings.find(Boolean) ? n : []))
+  const starts = headings.flatMap((heading, n) => (heading && heading === headings.find(Boolean) ? n : []))
   const cellsOf = (cells: readonly string[], n: number) => cells.slice(starts[n], starts[n + 1])
   const [first = [], ...others] = starts.map((_, n) => cellsOf(headings, n).filter(Boolean))
-  if (first.length < 2 || others.length === 0 || others.some(own => own.join() !== first.join()))
+  if (first.length < 2 || others.length === 0 || others.some(other => other.join() !== first.join()))
     return { headings, titles, rows }
   const partOf = (lines: readonly Line[], n: number) =>
     lines.map(line => ({ ...line, cells: cellsOf(line.cells, n) })).filter(({ cells }) => cells.some(Boolean))

@@ -30,7 +30,7 @@ it.each(['Face value,Price paid', 'List price,Sold price', 'Price,Charged'])(
       'K1,Salt Road,F1,18,15',
       'K2,Salt Road,F2,18,18',
     ])
-    expect(entries.map(own => own.tickets[0]?.priceMinor)).toEqual([15_00, 18_00])
+    expect(entries.map(entry => entry.tickets[0]?.priceMinor)).toEqual([15_00, 18_00])
   },
 )
 
@@ -96,7 +96,7 @@ it('finds the headings above a row that has more of their words', () => {
 
 it('prices a party by its headings, and counts each of its columns', () => {
   const { entries } = read(['Name,Show,Adults @ €12,Children (€6),Under 5s @ €0', 'Al Bo,Loud Night,1,1,1'])
-  expect(entries[0]?.tickets.map(own => `${own.priceName} ${own.priceMinor}`)).toEqual([
+  expect(entries[0]?.tickets.map(ticket => `${ticket.priceName} ${ticket.priceMinor}`)).toEqual([
     'Adults 1200',
     'Children 600',
     'Under 5s 0',
@@ -127,7 +127,7 @@ it('shows a sum that its prices do not explain', () => {
 
 it('reads a run between two columns, on the days of a third', () => {
   const { entries } = readList('Show,Opens,Closes,Time,Days\nLear,05.03.2027,09.03.2027,19:30,Tue-Sat\n')
-  expect(entries.map(own => 'start' in own && own.start.slice(8, 10))).toEqual(['05', '06', '09'])
+  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 10))).toEqual(['05', '06', '09'])
 })
 
 it('asks about a customer’s unusual state beside a yes', () => {
@@ -144,7 +144,7 @@ it('reads each block of a sheet by its own headings', () => {
     'Name,Seats,Concs @ €8,Adults @ €10',
     'Cy Do,F1-3,2,1',
   ])
-  expect([entries.map(own => own.tickets.map(one => `${one.priceName} ${one.priceMinor}`)), reasons]).toEqual(
+  expect([entries.map(entry => entry.tickets.map(one => `${one.priceName} ${one.priceMinor}`)), reasons]).toEqual(
     [
       [
         ['Adults 2000', 'Concs 1600'],

@@ -248,7 +248,7 @@ export function matchByWords(
     kind
   ] as Sign<Kind>[])
     for (const [n, heading] of table.headings.entries()) {
-      if (match[n] || unless.some(own => match.includes(own)) || (beside && !match.includes(beside))) continue
+      if (match[n] || unless.some(field => match.includes(field)) || (beside && !match.includes(beside))) continue
       if (isAdjacent && match[n - 1] !== beside && match[n + 1] !== beside) continue
       const words = wordsIn(heading)
       const samples =

@@ -28,7 +28,7 @@ export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
 }
 
 export const isMark = (cell: string) =>
-  ![no, nothing].some(own => own.test(joined(cell))) && !/^[☐?✗✘]/.test(cell)
+  ![no, nothing].some(pattern => pattern.test(joined(cell))) && !/^[☐?✗✘]/.test(cell)
 
 /** The currency that a cell names by its sign or its code. Other words of three letters, such as `TBC`, name none. */
 export function currencyIn(cell: string): string | undefined {

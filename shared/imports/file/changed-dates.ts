@@ -15,10 +15,10 @@ type Dated = Pick<Listed, 'name' | 'start'>
 export function askAboutChanges(entries: readonly Listed[], reading: Reading): void {
   const { performances, layouts, timeZone, nowMs } = reading.venue
   const when = ({ start }: Dated) => localAt(Date.parse(start), timeZone).replace('T', ' ')
-  const keyOf = (own: Dated) => `${folded(own.name)} ${when(own)}`
+  const keyOf = (date: Dated) => `${folded(date.name)} ${when(date)}`
   const isAhead = ({ start }: Dated) => Date.parse(start) > nowMs
   const [had, listed] = [new Set(performances.map(keyOf)), new Set(entries.map(keyOf))]
-  const unlisted = performances.filter(own => !listed.has(keyOf(own)))
+  const unlisted = performances.filter(performance => !listed.has(keyOf(performance)))
   let added = entries.filter(entry => !entry.oldId && !entry.isCancelled && !had.has(keyOf(entry)))
 
   /** Pairs each added performance with one that the file lacks. */
@@ -27,7 +27,7 @@ export function askAboutChanges(entries: readonly Listed[], reading: Reading): v
     fits: (entry: Listed, own: VenuePerformance) => boolean,
   ) {
     added = added.filter(entry => {
-      const at = unlisted.findIndex(own => fits(entry, own))
+      const at = unlisted.findIndex(candidate => fits(entry, candidate))
       const [other] = at < 0 ? [] : unlisted.splice(at, 1)
       if (!other) return true
       const example =
@@ -35,25 +35,25 @@ export function askAboutChanges(entries: readonly Listed[], reading: Reading): v
           ? `${other.name} → ${entry.name}, ${when(entry)}`
           : `${entry.name}, ${when(other)} → ${when(entry)}`
       // An event with one date is more likely to have moved than to have got a second.
-      const isOnly = performances.filter(own => own.name === other.name).length === 1
+      const isOnly = performances.filter(performance => performance.name === other.name).length === 1
       if (reading.askAbout(id, example, isOnly ? { isInDoubt: true } : {}).answer === 'moved')
         entry.eventId = other.eventId
       return false
     })
   }
-  const isNamed = (entry: Listed, own: Dated) => folded(own.name) === folded(entry.name)
+  const isNamed = (entry: Listed, candidate: Dated) => folded(candidate.name) === folded(entry.name)
   const hallOf = ({ plan, location = '' }: Listed) =>
-    layouts.find(own => own.plan.hallId === plan?.hallId)?.hall ?? location
+    layouts.find(layout => layout.plan.hallId === plan?.hallId)?.hall ?? location
   pair(
     'other-time',
-    (entry, own) => isNamed(entry, own) && when(own).slice(0, 10) === when(entry).slice(0, 10),
+    (entry, candidate) => isNamed(entry, candidate) && when(candidate).slice(0, 10) === when(entry).slice(0, 10),
   )
-  pair('other-day', (entry, own) => isNamed(entry, own) && isAhead(own) && isAhead(entry))
+  pair('other-day', (entry, candidate) => isNamed(entry, candidate) && isAhead(candidate) && isAhead(entry))
   pair(
     'other-name',
-    (entry, own) =>
-      Date.parse(own.start) === Date.parse(entry.start) &&
-      (areAlike(own.name, entry.name) || folded(own.location) === folded(hallOf(entry))),
+    (entry, candidate) =>
+      Date.parse(candidate.start) === Date.parse(entry.start) &&
+      (areAlike(candidate.name, entry.name) || folded(candidate.location) === folded(hallOf(entry))),
   )
 
   const names = new Set(entries.map(({ name }) => folded(name)))

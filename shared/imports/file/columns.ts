@@ -66,7 +66,7 @@ export const knownHeadings = (cells: readonly string[]): number =>
   cells.filter(
     cell =>
       kinds.some(kind => fieldNamed(kind, cell)) ||
-      [seatHeadings, ticketHeadings].some(own => own.test(plain(cell))),
+      [seatHeadings, ticketHeadings].some(pattern => pattern.test(plain(cell))),
   ).length
 
 /** What a column's cells look like, for the fields that can be told by that. */
@@ -94,12 +94,12 @@ export function matchOf(table: Columns, kind: Kind): Match {
   for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [Field, (cell: string) => boolean][]) {
     // `Address` may be the email's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
-    const isMisled = (own: string, n: number) =>
-      own === misled &&
+    const isMisled = (matched: string, n: number) =>
+      matched === misled &&
       !/date|datum/i.test(table.headings[n] ?? '') &&
       share(n, field === 'time' ? beginsWithTime : fits) > 0.6
-    const isUnnamed = (own: string, n: number) =>
-      own === '' &&
+    const isUnnamed = (matched: string, n: number) =>
+      matched === '' &&
       !match.includes(field) &&
       !/running|duration|length|dauer/i.test(table.headings[n] ?? '') &&
       !isWeekday(table.headings[n] ?? '') &&
@@ -159,16 +159,16 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const sold = matchOf(table, 'tickets')
   // A list of tickets names a voucher in only some of its rows.
   const codes = best && samplesOf(table, best.match.indexOf('code')).length
-  const isOrdered = (['order', 'event', 'start'] as const).every(own => sold.includes(own))
+  const isOrdered = (['order', 'event', 'start'] as const).every(field => sold.includes(field))
   if (codes && !sold.includes('seat') && !isOrdered && codes > 0.8 * Math.min(table.rows.length, sampleRows))
     return best.kind
-  const has = (...fields: Field<'tickets'>[]) => fields.some(own => sold.includes(own))
+  const has = (...fields: Field<'tickets'>[]) => fields.some(field => sold.includes(field))
   // In a programme, `Seats` is how many there are.
   const hasCapacity = best?.kind === 'events' && best.match[sold.indexOf('seat')] === 'capacity'
   if (
     hasCapacity &&
     !has('row', 'order', 'barcode', 'lastName', 'email') &&
-    !sold.some((own, n) => own === 'name' && best.match.indexOf('name') !== n) &&
+    !sold.some((field, n) => field === 'name' && best.match.indexOf('name') !== n) &&
     areCounts(samplesOf(table, sold.indexOf('seat')))
   )
     return 'events'
@@ -183,7 +183,7 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
     return 'tickets'
   const isSold =
     sold.includes('seat') &&
-    (['event', 'start', 'email', 'lastName'] as const).some(own => sold.includes(own))
+    (['event', 'start', 'email', 'lastName'] as const).some(field => sold.includes(field))
   const isBooked =
     has('event', 'seat', 'people') &&
     has('name', 'lastName', 'email') &&
@@ -223,7 +223,7 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
         samplesOf(table, n).some(cell => /percent|prozent|%|discount/i.test(cell)),
     ) ||
     match.some(
-      (own, n) => /^(value|discount)$/.test(own) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
+      (field, n) => /^(value|discount)$/.test(field) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
     )
   const hasPercentages = headings.some(
     (heading, n) =>

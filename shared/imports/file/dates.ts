@@ -92,7 +92,7 @@ const weekdayNames = ['su so', 'mo', 'tu di', 'we mi', 'th do', 'fr', 'sa']
 export function weekdaysIn(text: string): number[] {
   const [first = -1, last = first] = text.split(/ ?[-–] ?| to /).map(day => {
     const [, said = '?'] = /^(\p{L}{2})\p{L}*\.?$/u.exec(day.toLowerCase()) ?? []
-    return weekdayNames.findIndex(own => own.includes(said))
+    return weekdayNames.findIndex(weekdayName => weekdayName.includes(said))
   })
   return first < 0 || last < 0
     ? [-1]
@@ -125,7 +125,7 @@ export function lastDayOf(cell: string): string | undefined {
     ) ?? []
   // With a dot and two digits, it is a day without its year.
   if (/^\d+\.\d\d$/.test(cell)) return undefined
-  const n = Number(month) || months.findIndex(own => own.test(month)) + 1
+  const n = Number(month) || months.findIndex(pattern => pattern.test(month)) + 1
   return ['31', '30', '29', '28'].map(day => checked(year, n, day)).find(Boolean)
 }
 
@@ -156,7 +156,7 @@ function checked(year: string, month: number | string, day: string): string | un
 export function ordersIn(cells: readonly string[], isYearless = false) {
   const shown = new Set<DateOrder>()
   const doubtful: string[] = []
-  for (const cell of new Set(cells.filter(own => /\d\/\d|\d-\d\d?-\d/.test(own) && !/^\d{4}/.test(own)))) {
+  for (const cell of new Set(cells.filter(cell => /\d\/\d|\d-\d\d?-\d/.test(cell) && !/^\d{4}/.test(cell)))) {
     const whole = (isYearless && withYear(cell, 2028)) || cell
     const orders = ['day-first', 'month-first'] as const
     // A weekday beside a whole date may fit only one of them.

@@ -5,4 +5,4 @@ import { csvOf } from './write'
 
 /** A ZIP archive with a CSV file for each kind. */
 export const archiveOf = (all: readonly Entries[], venue: VenueTerms) =>
-  zipSync(Object.fromEntries(all.map(own => [`${own.kind}.csv`, strToU8(csvOf(own, venue))])))
+  zipSync(Object.fromEntries(all.map(list => [`${list.kind}.csv`, strToU8(csvOf(list, venue))])))

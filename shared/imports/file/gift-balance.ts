@@ -35,7 +35,7 @@ const unclearUse = (row: Row<'gift-cards'>, currency: string) =>
       ({ heading, cell }) =>
         !isUsedOn(heading, cell) &&
         !flagIn(cell) &&
-        ![usedUp, unused].some(own => own.test(joined(cell))) &&
+        ![usedUp, unused].some(pattern => pattern.test(joined(cell))) &&
         minorIn(withoutMinus(cell), currency) === undefined,
     )?.cell
 
@@ -45,7 +45,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
   const hasDayOfUse = row
     .headed('spent')
     .slice(0, 1)
-    .some(own => isUsedOn(own.heading, own.cell))
+    .some(column => isUsedOn(column.heading, column.cell))
   if (balance !== undefined) {
     const [used = '', value = balance] = [row.text('spent'), minorIn(row.text('value') ?? '', currency)]
     if (balance > value) reading.ask('over-value', `${row.text('code')} ${row.text('balance')}`)

@@ -17,7 +17,7 @@ export function asPriced(understood: Understood, verdicts: Verdicts | undefined)
   const priced = new Map(verdicts.priced.map(({ n, prices }) => [n, prices]))
   const entries = found.entries.map((entry, n) => ({
     ...entry,
-    tickets: entry.tickets.map((own, at) => ({ ...own, priceMinor: priced.get(n)?.[at] ?? own.priceMinor })),
+    tickets: entry.tickets.map((ticket, at) => ({ ...ticket, priceMinor: priced.get(n)?.[at] ?? ticket.priceMinor })),
   }))
   return { ...understood, found: { ...found, entries } }
 }
@@ -46,12 +46,12 @@ export function unlistedOf(
 ): Verdicts['unlisted'] {
   const owners = new Set(rejected.flatMap(({ sale }) => sale?.owner ?? []))
   return unlisted.filter(
-    own => !('order' in own && owners.has(own.order.number ?? own.order.buyer?.name ?? '')),
+    entry => !('order' in entry && owners.has(entry.order.number ?? entry.order.buyer?.name ?? '')),
   )
 }
 
 const worthOf = ({ tickets, state }: Entry<'tickets'>) =>
-  state === 'cancelled' ? 0 : sum(tickets.map(own => own.priceMinor))
+  state === 'cancelled' ? 0 : sum(tickets.map(ticket => ticket.priceMinor))
 
 /** What the valid tickets or gift cards are worth, by currency. */
 export function totalOf({ found }: Understood, { fates }: Verdicts): Record<string, number> | undefined {
@@ -117,11 +117,11 @@ export function proofOf(
   for (const [n, entry] of found.kind === 'tickets' ? found.entries.entries() : []) {
     const performance = dated(performanceOf(entry, venue), venue.timeZone)
     const of = { performance, currency: entry.currency }
-    const sale = tallyOf(entry.tickets.map(own => own.priceMinor))
+    const sale = tallyOf(entry.tickets.map(ticket => ticket.priceMinor))
     const fate = fates[n] ?? 'refused'
     if (entry.state === 'cancelled') continue
     add(of, 'old', sale)
-    const known = fate === 'kept' || fate === 'came-in' ? here.find(own => own.n === n)?.entry : undefined
+    const known = fate === 'kept' || fate === 'came-in' ? here.find(record => record.n === n)?.entry : undefined
     const had = known && 'tickets' in known ? known : undefined
     const isElsewhere = had !== undefined && had.performance !== entry.performance
     if (isHad(fate) && !isElsewhere) add(of, 'new', sale)
@@ -129,7 +129,7 @@ export function proofOf(
       // Of a party that was changed here, the venue may still have a part.
       const isLeft = !isElsewhere && had.state !== 'cancelled' && !had.isExchanged
       const left = isLeft ? had.tickets.slice(0, sale.tickets) : []
-      add(of, 'new', tallyOf(left.map(own => own.priceMinor)))
+      add(of, 'new', tallyOf(left.map(ticket => ticket.priceMinor)))
       add(of, 'changedHere', tallyOf(had.gone?.slice(0, sale.tickets - left.length) ?? []))
     }
   }
@@ -139,12 +139,12 @@ export function proofOf(
 
 /** The rows, and below them the sum of each currency. */
 export function withTotals(rows: readonly ProofRow[], name: string): ProofRow[] {
-  const currencies = rows.length > 1 ? [...new Set(rows.map(own => own.currency))] : []
+  const currencies = rows.length > 1 ? [...new Set(rows.map(row => row.currency))] : []
   const totals = currencies.map(currency => {
-    const those = rows.filter(own => own.currency === currency)
+    const those = rows.filter(row => row.currency === currency)
     const of = (column: Column): Tally => ({
-      tickets: sum(those.map(own => own[column].tickets)),
-      minor: sum(those.map(own => own[column].minor)),
+      tickets: sum(those.map(row => row[column].tickets)),
+      minor: sum(those.map(row => row[column].minor)),
     })
     const performance = currencies.length > 1 ? `${name} (${currency})` : name
     return { performance, currency, old: of('old'), new: of('new'), changedHere: of('changedHere') }

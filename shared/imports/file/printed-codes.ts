@@ -12,10 +12,10 @@ export const isMadeDate = (cell: string): boolean =>
  */
 export function printedCodes(reading: Reading, codes: readonly string[]): (cell: string) => string {
   const lengths = codes.filter(code => /^\d+$/.test(code)).map(code => code.length)
-  const longest = lengths.reduce((most, own) => Math.max(most, own), 0)
+  const longest = lengths.reduce((most, length) => Math.max(most, length), 0)
   const mayLackZeros =
     codes.some(code => /^0\d+$/.test(code)) ||
-    lengths.filter(own => own === longest).length > lengths.length / 2
+    lengths.filter(length => length === longest).length > lengths.length / 2
   // A spreadsheet keeps 15 digits of a number.
   const long = codes.filter(code => /^[1-9]\d{15,}$/.test(code))
   const cut = new Set(long.every(code => /^0+$/.test(code.slice(15))) ? long : [])

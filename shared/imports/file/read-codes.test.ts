@@ -9,8 +9,8 @@ it('takes vouchers with a value for gift cards, and one that is used for an empt
 it('asks how often a discount may be used, and brings none that is used up', () => {
   const text = 'Code,Discount,Used\nA,10%,\nB,10%,1\nC,10%,Yes\nD,10%,20.12.2026\n'
   const validWith = (answer: string) =>
-    read(text, { 'no-limit': answer }).entries.flatMap(own =>
-      'code' in own && !own.isCancelled ? own.code : [],
+    read(text, { 'no-limit': answer }).entries.flatMap(entry =>
+      'code' in entry && !entry.isCancelled ? entry.code : [],
     )
   expect(['any', 'once'].map(validWith)).toEqual([['A', 'B'], ['A']])
 })

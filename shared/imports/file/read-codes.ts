@@ -27,7 +27,7 @@ function isWithdrawn(row: CodeRow, reading: Reading): boolean {
   if (about && isQueried(about)) return isMeantSo(about)
   const hasBalance = /[1-9]/.test(row.as<'gift-cards'>().text('balance') ?? '')
   const known = hasBalance ? [valid, partlyUsed] : [valid, partlyUsed, usedUp]
-  if (!about || known.some(own => own.test(joined(about)))) return false
+  if (!about || known.some(pattern => pattern.test(joined(about)))) return false
   return withdrawn.test(joined(about)) || isMeantSo(about)
 }
 
@@ -181,8 +181,8 @@ function saysMoreThan(discount: Entry<'vouchers'>['discount'], name: string, { v
   return (
     namesLimit.test(name) ||
     (kind === 'amount' ? forEachTicket : forSomeTickets).test(name) ||
-    venue.performances.some(own =>
-      words.includes(` ${folded(own.name).replace(/^(the|an?|der|die|das) /, '')} `),
+    venue.performances.some(performance =>
+      words.includes(` ${folded(performance.name).replace(/^(the|an?|der|die|das) /, '')} `),
     )
   )
 }
@@ -228,7 +228,7 @@ function usesOf(row: Row<'vouchers'>, most: number): number {
 
 function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['discount'] {
   const { currency } = reading.venue
-  const field = (['percent', 'setPrice', 'discount'] as const).find(own => row.text(own))
+  const field = (['percent', 'setPrice', 'discount'] as const).find(field => row.text(field))
   const cell = field && inFigures(row.text(field) ?? '')
   if (!field || !cell) throw new Rejection('sum')
   const mode =

@@ -105,7 +105,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
   const noted = refusedInNotes(notes, name, reading)
   const isInDoubt =
     !usualState.test(status) &&
-    ![headingsOf.customers.isOptedOut, headingsOf.customers.noEmail].some(own => own.test(status)) &&
+    ![headingsOf.customers.isOptedOut, headingsOf.customers.noEmail].some(pattern => pattern.test(status)) &&
     purposes.some(purpose => answerIn(row.text(purpose) ?? '') === 'yes' || waysIn(row.text(purpose)))
   const isNoByState =
     isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
@@ -128,7 +128,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
       )
     // Of several columns, a no counts.
     const byState = purpose === 'newsletter' && status === 'subscribed' ? status : ''
-    const cell = row.all(purpose).find(own => answerIn(own) === 'no') ?? row.text(purpose) ?? byState
+    const cell = row.all(purpose).find(cell => answerIn(cell) === 'no') ?? row.text(purpose) ?? byState
     const said = answerIn(cell) ?? reading.askAbout('consent', name, { about: shortened(cell) }).answer
     return said === 'none' ? undefined : said === 'yes'
   }
@@ -163,12 +163,12 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
       !/\d\D+\d+\D+\d/.test(cell) &&
       // `Yes (unsubscribed)` has been changed since its date.
       (/^y/i.test(cell) ||
-        (row.headed(`${purpose}At`).some(own => /opt.?in/i.test(own.heading)) &&
+        (row.headed(`${purpose}At`).some(column => /opt.?in/i.test(column.heading)) &&
           reading.ask('date-of-no', name) === 'of-yes'))
     if (isGiven !== undefined) consents[purpose] = { isGiven, ...(at && !isDateOfYes && { at }), source }
   }
   const [note] = notes.length > 0 && noted.length === 0 ? row.all('notes') : []
-  if (note && Object.values(consents).some(own => own.isGiven))
+  if (note && Object.values(consents).some(consent => consent.isGiven))
     reading.ask('consent-notes', `${name}: ${note}`)
   return Object.keys(consents).length > 0 ? consents : undefined
 }

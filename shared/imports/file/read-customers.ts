@@ -66,7 +66,7 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
       more.address?.replaceAll('\n', ', '),
     first.accessNeeds && first.accessNeeds !== more.accessNeeds && more.accessNeeds,
   ]
-  const lines = [first.notes, more.notes, ...others].flatMap(own => (own ? own.split('\n') : []))
+  const lines = [first.notes, more.notes, ...others].flatMap(note => (note ? note.split('\n') : []))
   if (lines.length > 0) first.notes = [...new Set(lines)].join('\n').slice(0, 2_000)
   const lacking = Object.entries(more).filter(([field]) => first[field as keyof Customer] === undefined)
   Object.assign(first, Object.fromEntries(lacking))
@@ -104,19 +104,19 @@ export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false):
   const language = spoken && Object.entries(languages).find(([, named]) => named.test(folded(spoken)))?.[0]
   const odd = [
     ...addresses.filter((_, n) => !email || valid[n] !== email),
-    ...numbers.filter(own => own !== phone),
+    ...numbers.filter(number => number !== phone),
   ]
   if (spoken && !language) odd.push(spoken)
   // A consent keeps only the beginning of a long source.
   odd.push(
     ...new Set(
-      purposes.flatMap(purpose => row.all(`${purpose}Source`)).filter(own => own.length > sourceAtMost),
+      purposes.flatMap(purpose => row.all(`${purpose}Source`)).filter(source => source.length > sourceAtMost),
     ),
   )
   if (odd.length > 0) reading.ask('odd-details', `${name}: ${odd.join(', ')}`)
   const address = addressIn(row, reading)
   const company = row.text('company')
-  const marked = row.isMarked('isOptedOut') ? row.headed('isOptedOut').map(own => own.heading) : []
+  const marked = row.isMarked('isOptedOut') ? row.headed('isOptedOut').map(column => column.heading) : []
   const remarks = [name, ...row.all('notes'), ...row.all('status'), ...marked]
   return {
     oldId: row.text('oldId'),
@@ -137,7 +137,7 @@ export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false):
         ...(company && company !== name ? [company] : []),
         ...(isBuyer
           ? []
-          : [...row.all('notes'), ...row.all('status').filter(own => !/^a[ck]tive?$/i.test(own))]),
+          : [...row.all('notes'), ...row.all('status').filter(status => !/^a[ck]tive?$/i.test(status))]),
         ...odd,
       ].join('\n') || undefined,
     consents: consentsIn(row, reading, name),

@@ -117,7 +117,7 @@ it('takes no second sum for a concession that has its own column', () => {
 
 it('names a preview and a matinee after their production', () => {
   const rows = ['Preview', 'Saturday matinee', 'Part Two'].map(
-    (own, n) => `Hamlet,${own},2${n}.03.2027 19:30\n`,
+    (subtitle, n) => `Hamlet,${subtitle},2${n}.03.2027 19:30\n`,
   )
   expect(read(`Production,Performance,Start\n${rows.join('')}`).entries).toMatchObject(
     ['Hamlet (Preview)', 'Hamlet', 'Part Two'].map(name => ({ name })),
@@ -153,7 +153,7 @@ it.each(['7.30pm & Sat mat 2.30pm', '7.30pm (Sat mat 2.30pm)', '7.30pm + 2.30pm 
   'reads a run without Thursday at %s',
   time => {
     const { entries } = read(`Show,Dates,Start\nLear,3-6 March 2027 (not Thu),${time}\n`)
-    expect(entries.map(own => 'start' in own && own.start.slice(8, 16))).toEqual([
+    expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 16))).toEqual([
       '03T18:30',
       '05T18:30',
       '06T18:30',
@@ -166,7 +166,7 @@ it.each(['Fridays 7-21 May 2027', 'Every Fri 7 May - 21 May 2027', '7-21 May 202
   'reads %s as three performances',
   days => {
     const { entries } = read(`Show,Date,Time\nClub,${days},8pm\n`)
-    expect(entries.map(own => 'start' in own && own.start.slice(8, 10))).toEqual(['07', '14', '21'])
+    expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 10))).toEqual(['07', '14', '21'])
   },
 )
 
@@ -176,7 +176,7 @@ it('reads the times of each weekday, and takes nothing of a row that it cannot r
     'Tempest,11-13 March 2027,7.30pm & 2pm most days',
   ]
   const { entries, reasons, asked } = read(['Show,Date,Start', ...rows].join('\n'), { run: 'each' })
-  expect(entries.map(own => 'start' in own && own.start.slice(8, 16))).toEqual([
+  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 16))).toEqual([
     '04T18:30',
     '05T18:30',
     '06T13:00',
@@ -215,7 +215,7 @@ it.each([
   const { entries } = read('Show,Dates,Time\nLear,4-6 March 2027 (not Thu),7pm (Sat 2pm)\n', {
     'other-times': answer,
   })
-  expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(starts)
+  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(starts)
 })
 
 it('reads a run over New Year without a year, and no time that the clocks skip', () => {
@@ -227,12 +227,12 @@ it('reads two times for Saturday beside the usual one', () => {
   const { entries } = read('Show,Dates,Time\nLear,5-6 March 2027,"7.30pm, Sat 2pm & 6pm"\n', {
     'other-times': 'instead',
   })
-  expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(['05T18', '06T13', '06T17'])
+  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(['05T18', '06T13', '06T17'])
 })
 
 it('gives each of a list of days the times of its weekday', () => {
   const { entries } = read('Show,Dates,Time,Price\nLear,4 & 6 March 2027,"Thu-Fri 7.30pm, Sat 2pm",12\n')
-  expect(entries.map(own => 'start' in own && own.start.slice(8, 13))).toEqual(['04T18', '06T13'])
+  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(['04T18', '06T13'])
 })
 
 it('keeps a name that is its production’s, and says that a plan outweighs a capacity', () => {

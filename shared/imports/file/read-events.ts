@@ -36,7 +36,7 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
   begin(reading, _, rows) {
     const seen = new Set<string>()
     const onSale = new Set(
-      reading.venue.performances.flatMap(own => (own.status === 'on-sale' ? dateKey(own.name, own) : [])),
+      reading.venue.performances.flatMap(performance => (performance.status === 'on-sale' ? dateKey(performance.name, performance) : [])),
     )
     const timesOf = new Map<string | undefined, Set<string>>()
     for (const row of rows) {
@@ -218,7 +218,7 @@ function doorsOf(row: Row<'events'>, start: string, reading: Reading) {
   const times = cell?.split(/ ?[&+;,/] ?| and | und /) ?? []
   if (times.length < 2 || !times.every(timeIn)) return beside(row, start, cell, reading)
   const all = times.flatMap(time => beside(row, start, time, reading) ?? []).sort()
-  const doors = all.findLast(own => own <= start)
+  const doors = all.findLast(time => time <= start)
   if (!doors || Date.parse(start) - Date.parse(doors) > doorsAheadMs) throw new Rejection('other-time', cell)
   return doors
 }
@@ -248,8 +248,8 @@ function layoutFor(reading: Reading, location: string | undefined, shown: string
   )
   const { answer } = reading.askAbout('hall', shown, {
     about: location,
-    named: () => layouts.map(own => [layoutKey(own), `${own.hall}, ${own.layout}`]),
+    named: () => layouts.map(layout => [layoutKey(layout), `${layout.hall}, ${layout.layout}`]),
     usual: usual && layoutKey(usual),
   })
-  return layouts.find(own => layoutKey(own) === answer)
+  return layouts.find(layout => layoutKey(layout) === answer)
 }

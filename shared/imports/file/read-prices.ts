@@ -33,12 +33,12 @@ export function pricesIn(
   const standing = areas.flatMap(({ name, sectionId }) => (sectionId ? [] : { name, sections: [name] }))
   const parts = [...zones, ...standing]
   const names = parts.flatMap(({ name, sections }) => [name, ...sections])
-  const others = further.map(own => ({ ...own, ...placeApart(own.name, names) }))
-  if (said.length === 0 && others.every(own => !own.place))
+  const others = further.map(price => ({ ...price, ...placeApart(price.name, names) }))
+  if (said.length === 0 && others.every(price => !price.place))
     return {
       priceMinor,
       ...(others.length > 0 && {
-        otherPrices: others.map(own => ({ name: own.name, priceMinor: own.minorOf(priceMinor) })),
+        otherPrices: others.map(price => ({ name: price.name, priceMinor: price.minorOf(priceMinor) })),
       }),
     }
   const show = row.text('name') ?? row.text('production') ?? ''
@@ -46,36 +46,36 @@ export function pricesIn(
     reading.ask('parts-without-plan', show)
     return {}
   }
-  const priceFor = (name: string) => said.find(own => joined(own.name) === joined(name))?.priceMinor
+  const priceFor = (name: string) => said.find(price => joined(price.name) === joined(name))?.priceMinor
   // A ticket is sold by its zone, so all sections of a zone must cost the same.
   const partPrices = parts.flatMap(({ name, sections }) => {
-    const [minor, ...more] = new Set(sections.map(own => priceFor(name) ?? priceFor(own) ?? priceMinor))
+    const [minor, ...more] = new Set(sections.map(section => priceFor(name) ?? priceFor(section) ?? priceMinor))
     return minor === undefined || more.length > 0 ? [] : { name, sections, priceMinor: minor }
   })
   const partsOf = (place: string | undefined) =>
     partPrices.filter(
-      ({ name, sections }) => !place || name === place || sections.every(own => own === place),
+      ({ name, sections }) => !place || name === place || sections.every(section => section === place),
     )
-  const areKnown = said.every(({ name }) => names.some(own => joined(own) === joined(name)))
-  if (partPrices.length < parts.length || !areKnown || others.some(own => partsOf(own.place).length === 0)) {
+  const areKnown = said.every(({ name }) => names.some(candidate => joined(candidate) === joined(name)))
+  if (partPrices.length < parts.length || !areKnown || others.some(price => partsOf(price.place).length === 0)) {
     const [inFile, onPlan] = [
-      [...said.map(own => own.name), ...others.flatMap(own => own.place ?? [])],
-      parts.map(own => own.name),
+      [...said.map(price => price.name), ...others.flatMap(price => price.place ?? [])],
+      parts.map(part => part.name),
     ]
     reading.ask('other-parts', `${show}: ${[...new Set(inFile)].join(', ')} ≠ ${onPlan.join(', ')}`)
     return {}
   }
   const otherPrices = others.flatMap(({ name, place, minorOf }) => {
-    const each = partsOf(place).map(own => ({
+    const each = partsOf(place).map(part => ({
       name,
-      priceMinor: minorOf(own.priceMinor),
-      part: own.name,
-      full: own.priceMinor,
+      priceMinor: minorOf(part.priceMinor),
+      part: part.name,
+      full: part.priceMinor,
     }))
     const [first] = each
-    if (!first || place || each.some(own => own.priceMinor !== first.priceMinor))
+    if (!first || place || each.some(price => price.priceMinor !== first.priceMinor))
       return each.map(({ full: _, ...own }) => own)
-    if (new Set(each.map(own => own.priceMinor > own.full)).size > 1)
+    if (new Set(each.map(price => price.priceMinor > price.full)).size > 1)
       reading.ask('dearer', `${show}: ${name}`)
     return { name, priceMinor: first.priceMinor }
   })
@@ -93,7 +93,7 @@ function placeApart(heading: string, places: readonly string[]): { place?: strin
     [words.slice(n), words.slice(0, n)],
   ])
   for (const [said = [], rest = []] of cuts) {
-    const place = places.find(own => joined(own) === joined(said.join('')))
+    const place = places.find(place => joined(place) === joined(said.join('')))
     if (place) return { place, name: rest.join(' ') }
   }
   return { name: heading }
@@ -134,7 +134,7 @@ function pricesOfAll(
   )
     return row.has('partPrice') && !row.text('otherPrice') ? { further: [] } : {}
   // Beside a column for concessions, a second sum may be that of another zone.
-  const hasConcession = row.headed('otherPrice').some(own => /conc|reduced|erm/i.test(own.heading))
+  const hasConcession = row.headed('otherPrice').some(column => /conc|reduced|erm/i.test(column.heading))
   const isPair = !hasConcession && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const cell = row.text('price') ?? ''
   if (!isPair && minorOf(cell) === undefined && severalPrices.test(cell)) {
@@ -149,10 +149,10 @@ function pricesOfAll(
     const offMinor = off.endsWith('%') ? Math.round((fullMinor * Number.parseFloat(off)) / 100) : minorOf(off)
     return offMinor && offMinor <= fullMinor ? fullMinor - offMinor : minorOf(text)
   }
-  const fulls = [priceMinor, ...row.all('partPrice').map(minorOf)].filter(own => own !== undefined)
+  const fulls = [priceMinor, ...row.all('partPrice').map(minorOf)].filter(amount => amount !== undefined)
   const leastMinor = fulls.length > 0 ? Math.min(...fulls) : 0
   const worded = others.find(
-    own => otherMinorOf(own.cell, leastMinor) === undefined && /\p{L}{2}/u.test(own.cell),
+    column => otherMinorOf(column.cell, leastMinor) === undefined && /\p{L}{2}/u.test(column.cell),
   )
   if (worded) {
     reading.ask('price-words', `${worded.heading}: ${worded.cell}`)

@@ -49,7 +49,7 @@ export class Reading {
     for (const question of questions) {
       const left = this.askedOfLines.filter(own => own.question === question && !lines.has(own.line))
       question.count = left.length
-      const [all, most] = [[...new Set(left.map(own => own.shown))], examplesAtMost(question.id)]
+      const [all, most] = [[...new Set(left.map(row => row.shown))], examplesAtMost(question.id)]
       question.examples = all.length > most ? [...all.slice(0, most), '…'] : all
       if (left.length === 0) this.questions.delete(question.key)
     }

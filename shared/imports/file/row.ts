@@ -142,7 +142,7 @@ export class Row<K extends Kind> {
   /** The number of its tickets. */
   tickets(): number | undefined {
     const [row, party] = [this.as<'tickets'>(), this.party()]
-    const counted = party.length > 0 ? sum(party.map(own => own.count)) : undefined
+    const counted = party.length > 0 ? sum(party.map(group => group.count)) : undefined
     const said =
       counted !== undefined && /\p{L}/u.test(row.text('quantity') ?? '') ? counted : row.count('quantity')
     // `Tickets` may count only those at the full price.
@@ -154,21 +154,21 @@ export class Row<K extends Kind> {
   /** A day without a year gets the nearest year in which it is one of these days. */
   inYearOf(cell: string, days: readonly string[]): string {
     const year = new Date(this.reading.venue.nowMs).getUTCFullYear()
-    const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
-    const known = dated.filter(own => days.includes(dayIn(own, this.order) ?? ''))
-    return known.find(own => fitsWeekday(own, this.order)) ?? known[0] ?? cell
+    const dated = [year, year + 1, year - 1].flatMap(candidate => withYear(cell, candidate) ?? [])
+    const known = dated.filter(date => days.includes(dayIn(date, this.order) ?? ''))
+    return known.find(date => fitsWeekday(date, this.order)) ?? known[0] ?? cell
   }
 
   /** A day without a year is the next such day, unless its weekday shows that it may be over, or it is only just past. */
   inNextYear(cell: string): string {
     const year = new Date(this.reading.venue.nowMs).getUTCFullYear()
     const today = localAt(this.reading.venue.nowMs, this.reading.venue.timeZone).slice(0, 10)
-    const dayOf = (own: string) => dayIn(own, this.order) ?? ''
-    const dated = [year, year + 1, year - 1].flatMap(own => withYear(cell, own) ?? [])
-    const fitting = dated.filter(own => dayOf(own) && fitsWeekday(own, this.order))
-    const [next = '', fits] = [dated, fitting].map(those => those.find(own => dayOf(own) >= today))
+    const dayOf = (date: string) => dayIn(date, this.order) ?? ''
+    const dated = [year, year + 1, year - 1].flatMap(candidate => withYear(cell, candidate) ?? [])
+    const fitting = dated.filter(date => dayOf(date) && fitsWeekday(date, this.order))
+    const [next = '', fits] = [dated, fitting].map(those => those.find(date => dayOf(date) >= today))
     const recent = fitting.find(
-      own => dayOf(own) < today && Date.parse(today) - Date.parse(dayOf(own)) <= recentMs,
+      date => dayOf(date) < today && Date.parse(today) - Date.parse(dayOf(date)) <= recentMs,
     )
     if (fits && recent)
       return this.reading.ask('just-past', `${cell}: ${dayOf(recent)} / ${dayOf(fits)}`) === 'past'
@@ -186,7 +186,7 @@ export class Row<K extends Kind> {
     const today = localAt(this.reading.venue.nowMs, this.reading.venue.timeZone).slice(0, 10)
     const last = [0, 1]
       .flatMap(less => withYear(cell ?? '', Number(today.slice(0, 4)) - less) ?? [])
-      .find(own => (dayIn(own, this.order) ?? '9') <= today)
+      .find(date => (dayIn(date, this.order) ?? '9') <= today)
     if (last) this.reading.ask('sold-no-year', `${cell} → ${dayIn(last, this.order)}`)
     return this.instant(last ?? cell, '12:00')
   }
@@ -194,8 +194,8 @@ export class Row<K extends Kind> {
   /** A day without a year is the first such day from `day` on. */
   notBefore(cell: string, day: string): string {
     const year = Number(day.slice(0, 4))
-    const dated = [year, year + 1].flatMap(own => withYear(cell, own) ?? [])
-    return dated.find(own => (dayIn(own, this.order) ?? '') >= day) ?? cell
+    const dated = [year, year + 1].flatMap(candidate => withYear(cell, candidate) ?? [])
+    return dated.find(date => (dayIn(date, this.order) ?? '') >= day) ?? cell
   }
 
   /** The same row, read as one of another kind. The fields that it lacks are empty. */

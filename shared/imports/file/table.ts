@@ -38,7 +38,7 @@ export function openTable(bytes: Uint8Array, wanted?: string): Table {
   checkBeginning(bytes.length, bytes)
   const isZip = String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04'
   const sheets = (isZip ? workbookSheets(bytes) : [textSheet(textOf(bytes))]).filter(
-    own => own.lines.length > 0,
+    sheet => sheet.lines.length > 0,
   )
   const [best] = sheets
     .map(headed)
@@ -62,7 +62,7 @@ export function openTable(bytes: Uint8Array, wanted?: string): Table {
     rows: withoutDittos(rows),
     isCut: sheet.isCut ?? false,
     sheet: sheet.name,
-    sheets: sheets.map(own => own.name),
+    sheets: sheets.map(sheet => sheet.name),
   }
 }
 

@@ -11,7 +11,7 @@ it('makes no ticket of a total, however it is named, and keeps a buyer whose nam
     ',Gala total,,20.00,',
     'TOTAL (2 tickets),,,38.00,',
   ])
-  expect([entries.map(own => own.order.number), asked.sums]).toEqual([['K1', 'K2'], undefined])
+  expect([entries.map(entry => entry.order.number), asked.sums]).toEqual([['K1', 'K2'], undefined])
 })
 
 it('makes no gift card of a total, and no customer of a report’s last lines', () => {

@@ -15,7 +15,7 @@ const summary =
   /^((tickets|seats|places) (sold|left|remaining|available)|sold so far|[bc] f(wd)?|(brought|carried) (forward|over)|capacity|ubertrag)$/
 const wayBelowTotal = /^(cash|cards?|che(que|ck)s?|bacs|bar|karte)$/
 const labelOf = ({ cells }: Line) => folded(cells.find(Boolean) ?? '')
-const isSummary = (row: Line) => [summary, wayBelowTotal].some(own => own.test(labelOf(row)))
+const isSummary = (row: Line) => [summary, wayBelowTotal].some(pattern => pattern.test(labelOf(row)))
 
 /** A sum without a word is compared with no more rows than this, so that a long list of bare figures is read quickly. */
 const blockAtMost = 2_000
@@ -56,10 +56,10 @@ export function totalsIn(
     if (label) return !other && sumWordIn.test(folded(label))
     // Sums without a word end the file or a block, or else add up the rows above them.
     if (!next) return !isCut && rows.length > 1
-    const above = since.length > blockAtMost ? [] : since.filter(own => columns.some(n => own.cells[n]))
+    const above = since.length > blockAtMost ? [] : since.filter(row => columns.some(n => row.cells[n]))
     const isLast = next.cells.filter(Boolean).length === 1 && labelsOf(next).length === 1
     const addsUp = (n: number) =>
-      minorAt(row, n, currency) === sum(above.map(own => minorAt(own, n, currency) ?? 0))
+      minorAt(row, n, currency) === sum(above.map(row => minorAt(row, n, currency) ?? 0))
     return above.length > 0 && (isLast || (above.length > 1 && columns.some(addsUp)))
   }
   for (const [n, row] of rows.entries())

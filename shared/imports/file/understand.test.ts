@@ -50,7 +50,7 @@ it('names each row that a spreadsheet has spoiled or that breaks off, and asks a
   const { reasons, asked, entries } = read(['Code,Balance,Expires', ...rows].join('\n'))
   expect(reasons).toEqual(['2 spoiled', '3 spoiled', '4 sum', '5 other-values', '6 other-values', '12 cut'])
   expect(asked).toEqual({ 'date-order': 'open', sums: 'open', ledger: 2, ended: 1 })
-  expect(entries.filter(own => !('isLeftOut' in own))).toHaveLength(3)
+  expect(entries.filter(entry => !('isLeftOut' in entry))).toHaveLength(3)
 })
 
 it.each([
@@ -123,7 +123,7 @@ it.each([
 
 it('reads what a card has left, and what has switched a code or a customer off', () => {
   const left = (text: string) =>
-    read(text).entries.map(own => ('isCancelled' in own ? 'off' : 'balanceMinor' in own && own.balanceMinor))
+    read(text).entries.map(entry => ('isCancelled' in entry ? 'off' : 'balanceMinor' in entry && entry.balanceMinor))
   const states = 'Gift card,Amount,Status\nA1,50,Unused\nA2,25,Redeemed\nA3,20,Partially redeemed\n'
   expect([left(states), read(states).reasons]).toEqual([[50_00, 0], ['4 no-balance']])
   expect(left('Gift card,Value,Amount used,Active\nA1,50,30.00,Yes\nA2,40,0.00,No\nA3,9,0.00,Yes\n')).toEqual(

@@ -90,19 +90,19 @@ export function understand(
           }),
         )
     }
-  const answered = new Set([...taken, ...rejected].map(own => own.line))
+  const answered = new Set([...taken, ...rejected].map(row => row.line))
   for (const [line, rejection] of reading.ifAllFail)
     if (!answered.has(line)) rejected.push(Object.assign(rejection, { line }))
   rejected.sort((a, b) => a.line - b.line)
   // One line may have become several rows. It comes in whole, or not at all.
-  const rejectedLines = new Set(rejected.map(own => own.line))
-  taken = taken.filter(own => !rejectedLines.has(own.line))
+  const rejectedLines = new Set(rejected.map(rejection => rejection.line))
+  taken = taken.filter(row => !rejectedLines.has(row.line))
   reading.forget(rejectedLines)
   const valid = taken.filter(
     ({ entry }) =>
       !('state' in entry && entry.state === 'cancelled') && !('isCancelled' in entry || 'isLeftOut' in entry),
   )
-  const counted = new Set([...valid, ...rejected].map(own => own.line))
+  const counted = new Set([...valid, ...rejected].map(row => row.line))
   const derived = [taken, valid].map(those =>
     sum(those.map(({ entry }) => ('balanceMinor' in entry ? entry.balanceMinor : Number.NaN))),
   )

@@ -8,10 +8,10 @@ const struck = 1
 /** A workbook of one sheet. A number comes with the id of its format. */
 function workbook(rows: (string | [number, number])[][]) {
   const formats = [14, 20, 9, 164, 17, struck, 2, 165, 166]
-  const cell = (own: string | [number, number]) =>
-    typeof own === 'string'
-      ? `<c t="inlineStr"><is><t>${own}</t></is></c>`
-      : `<c s="${formats.indexOf(own[1]) + 1}"><v>${own[0]}</v></c>`
+  const cell = (value: string | [number, number]) =>
+    typeof value === 'string'
+      ? `<c t="inlineStr"><is><t>${value}</t></is></c>`
+      : `<c s="${formats.indexOf(value[1]) + 1}"><v>${value[0]}</v></c>`
   const parts = {
     'xl/workbook.xml': '<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>',
     'xl/_rels/workbook.xml.rels':

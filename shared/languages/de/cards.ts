@@ -96,12 +96,12 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
     afterZ: 'Der Kassenschnitt kam nach diesem Z-Bericht',
     recorded: (deviceId, n) =>
       n === undefined ? `Terminal ${deviceId}` : `Terminal ${deviceId}, ${counted(n, 'Vorgang', 'Vorgänge')}`,
-    beside: (own, till) => `${own}; die Kasse hat ${till}`,
+    beside: (total, till) => `${total}; die Kasse hat ${till}`,
     closed: total => `Der Tag des Terminals ist abgeschlossen: ${total}`,
     closedPlain: 'Der Tag des Terminals ist abgeschlossen. Die Summen stehen auf seinem Beleg.',
     even: 'Diese Kasse hat dieselbe Summe.',
-    uneven: own =>
-      `Diese Kasse hat ${own}. Suchen Sie nach Beträgen, die am Terminal eingegeben wurden, oder nach einem automatischen Kassenschnitt.`,
+    uneven: total =>
+      `Diese Kasse hat ${total}. Suchen Sie nach Beträgen, die am Terminal eingegeben wurden, oder nach einem automatischen Kassenschnitt.`,
     unknown: 'Das Terminal hat nicht geantwortet. Anzeige oder Beleg zeigen, ob der Tag abgeschlossen ist.',
     brand: (brand, count, total) => `${brand === 'other' ? 'Andere Karten' : brand} (${count}): ${total}`,
   },

@@ -104,12 +104,12 @@ export const cardTerminalText = {
       n === undefined
         ? `Terminal ${deviceId}`
         : `Terminal ${deviceId}, ${counted(n, 'transaction', 'transactions')}`,
-    beside: (own: string, till: string) => `${own}; till total ${till}`,
+    beside: (total: string, till: string) => `${total}; till total ${till}`,
     closed: (total: string) => `End of day is complete: ${total}`,
     closedPlain: 'End of day is complete. The totals are on the terminal’s receipt.',
     even: 'This matches the till’s total.',
-    uneven: (own: string) =>
-      `The till’s total is ${own}. Check whether any payments were keyed directly into the terminal, or whether it ran an automatic end of day.`,
+    uneven: (total: string) =>
+      `The till’s total is ${total}. Check whether any payments were keyed directly into the terminal, or whether it ran an automatic end of day.`,
     unknown:
       'The terminal did not respond. Check its display or receipt to see whether end of day was completed.',
     brand: (brand: string, count: number, total: string) =>

@@ -42,7 +42,7 @@ it('sends an order and its news to a corrected address only, without the name th
   const [shop, other] = [await openShop(venue.till), await openShop(venue.till)]
   const [wrong, right] = ['bea@example.test', 'bee@example.test']
   await admin.customers.create({ username: 'lady-b', name: 'Lady Bracken', email: wrong })
-  const tickets = [shop, other].flatMap(own => own.tickets(1).tickets)
+  const tickets = [shop, other].flatMap(client => client.tickets(1).tickets)
   const { orderId, number } = await shop.order(2, {
     tickets,
     ...paid(2),

@@ -18,7 +18,7 @@ export const restoreNotes: NamedNote[] = [
 
 /** A sale that was brought back has no posting if its shift was lost, so only its order tells of the cash. */
 export function noteShiftCash({ payments, refunds, currency }: Order, { restore: { cash } }: Facts): void {
-  const moved = [...payments, ...refunds.map(own => ({ ...own, amountMinor: -own.amountMinor }))]
+  const moved = [...payments, ...refunds.map(refund => ({ ...refund, amountMinor: -refund.amountMinor }))]
   for (const { method, shift, receipt, amountMinor } of moved) {
     if (method !== 'cash' || !shift || receipt === undefined) continue
     const name = `${markText(shift)} ${currency}`
@@ -42,6 +42,6 @@ export function leftOpenOf({ restore, drawers }: Facts, clusterId: string): Left
     lostTills: restore.tills.filter(isGivenUp).map(tillName),
     strayCash: [...restore.cash.values()]
       .filter(({ shift, amountMinor }) => amountMinor !== 0 && !shifts.has(markText(shift)))
-      .map(own => ({ ...own, shift: own.shift.number })),
+      .map(cash => ({ ...cash, shift: cash.shift.number })),
   }
 }

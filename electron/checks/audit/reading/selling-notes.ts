@@ -146,8 +146,8 @@ function recordedSteps({ steps = [] }: StoredOrder) {
 
 function keptMinorOf({ status, payments, refunds }: StoredOrder): number {
   if (status !== 'sold' && status !== 'void' && status !== 'other') return 0
-  const taken = payments.map(own => (own.status === 'captured' ? own.amountMinor : 0))
-  const returned = refunds.map(own => (own.status === 'due' ? 0 : -own.amountMinor))
+  const taken = payments.map(payment => (payment.status === 'captured' ? payment.amountMinor : 0))
+  const returned = refunds.map(refund => (refund.status === 'due' ? 0 : -refund.amountMinor))
   return [...taken, ...returned].reduce((sum, minor) => sum + minor, 0)
 }
 

@@ -79,19 +79,19 @@ export function* moneyPosted(posting: Figures): Amounts {
 
 /** The same, from the order. A charge that is due back is in the venue, and has bought nothing. */
 export function* moneyOf({ status, payments: every, refunds: all }: Order): Amounts {
-  const payments = every.filter(own => !isElsewhere(own))
+  const payments = every.filter(payment => !isElsewhere(payment))
   // What a guest has left as a donation stays in the drawer, and in the turnover.
-  const refunds = all.filter(own => own.method !== 'donation')
-  const taken = payments.filter(own => own.status === 'captured' || own.status === 'refund-due')
+  const refunds = all.filter(payment => payment.method !== 'donation')
+  const taken = payments.filter(payment => payment.status === 'captured' || payment.status === 'refund-due')
   for (const { method, amountMinor, roundingMinor = 0 } of taken) {
     yield [method, amountMinor + roundingMinor]
     yield ['rounding', roundingMinor]
   }
-  for (const { method, amountMinor, roundingMinor = 0 } of refunds.filter(own => own.status !== 'due')) {
+  for (const { method, amountMinor, roundingMinor = 0 } of refunds.filter(refund => refund.status !== 'due')) {
     yield [method, -amountMinor - roundingMinor]
     yield ['rounding', -roundingMinor]
   }
   // A deposit that the earlier system took becomes turnover here.
-  const used = every.filter(own => own.status === 'captured' && (own.isDeposit || !isElsewhere(own)))
+  const used = every.filter(payment => payment.status === 'captured' && (payment.isDeposit || !isElsewhere(payment)))
   if (status === 'sold' || status === 'void') yield ['turnover', sumOf(used) - sumOf(refunds)]
 }

@@ -67,7 +67,7 @@ const movementRecord: Rule<Facts> = {
   name: 'movement-record',
   *findings({ drawers: { movements, movementRecords } }) {
     const unmatched = new Map(
-      movements.flatMap(own => (own.text ? [[`${own.number} ${own.text}`, own.key]] : [])),
+      movements.flatMap(movement => (movement.text ? [[`${movement.number} ${movement.text}`, movement.key]] : [])),
     )
     for (const { key, number, text } of movementRecords)
       if (!unmatched.delete(`${number} ${text}`))

@@ -43,7 +43,7 @@ const reservationEnd: Rule<Read<Order>> = {
 const receiptGiven: Rule<Read<Order>> = {
   name: 'receipt-given',
   *findings({ key, value: { payments, refunds } }) {
-    const taken = payments.filter(own => own.status === 'captured' && !isElsewhere(own))
+    const taken = payments.filter(payment => payment.status === 'captured' && !isElsewhere(payment))
     const returned = refunds.filter(({ status }) => status !== 'due')
     for (const { receipt = '', amountMinor } of [...taken, ...returned])
       if (!receiptForm.test(receipt))

@@ -53,21 +53,21 @@ const addsUp = ({ lines, netMinor, shareMinor, costs, costsMinor, dueMinor }: Se
 function followsTerms(last: Settlement, papers: readonly Settlement[]): boolean {
   const { shareBasisPoints, guaranteeMinor, commissionBasisPoints, royaltyBasisPoints } = papers[0] ?? last
   const part = (minor: number, basisPoints = 0) => Math.round((minor * basisPoints) / 10_000)
-  const net = total(papers, own => own.netMinor)
-  const byCard = total(papers, own => own.cardMinor)
+  const net = total(papers, settlement => settlement.netMinor)
+  const byCard = total(papers, settlement => settlement.cardMinor)
   const share = part(
     net - part(byCard, commissionBasisPoints) - part(net, royaltyBasisPoints),
     shareBasisPoints,
   )
-  return total(papers, own => own.shareMinor) === Math.max(share, guaranteeMinor || share)
+  return total(papers, settlement => settlement.shareMinor) === Math.max(share, guaranteeMinor || share)
 }
 
 function pricesFit({ sales }: Settlement, papers: readonly Settlement[]): boolean {
   if (!sales) return true
-  const lines = papers.flatMap(own => own.lines)
+  const lines = papers.flatMap(paper => paper.lines)
   return (
-    total(sales.prices, own => own.sold + own.comps) === total(lines, own => own.tickets) &&
-    total(sales.prices, own => own.takings) === total(lines, own => own.gross - own.fees)
+    total(sales.prices, price => price.sold + price.comps) === total(lines, line => line.tickets) &&
+    total(sales.prices, price => price.takings) === total(lines, line => line.gross - line.fees)
   )
 }
 
@@ -78,7 +78,7 @@ const settlementSums: Rule<Facts> = {
     let papers: Settlement[] = []
     for (const { key, value } of settlements) {
       const { number, currency, dueMinor } = value
-      papers = [...papers.filter(own => own.number === number), value]
+      papers = [...papers.filter(paper => paper.number === number), value]
       if (!addsUp(value) || !followsTerms(value, papers) || !pricesFit(value, papers))
         yield { keys: [key], detail: coded.finding.sumsWrong() }
       const due = value.paidBy === 'cash' && dueMinor !== 0 ? `${dueMinor} ${currency}` : undefined

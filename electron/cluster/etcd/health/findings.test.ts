@@ -85,8 +85,8 @@ it.each([
 
 it('tells at once what stops selling, and what a node is', () => {
   const findings = new LastingFindings()
-  const of = (own: MemberStatus) =>
-    findings.of({ name: 'a', status: own, pace: pace() }, 0).map(({ is }) => is)
+  const of = (status: MemberStatus) =>
+    findings.of({ name: 'a', status: status, pace: pace() }, 0).map(({ is }) => is)
   expect(of({ endpoint: 'http://a:1', answers: false, problem: 'no answer' })).toEqual(['silent'])
   expect(of(status({ alarms: ['NOSPACE'] }))).toEqual(['full'])
   expect(of(status({ version: '3.4.23' }))).toEqual(['old-version'])

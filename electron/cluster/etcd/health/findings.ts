@@ -36,7 +36,7 @@ function findingsOf({ status, pace }: Seen, all: readonly Seen[], onPurpose: num
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
   // One member's alarm stops the writes of all, and all hold the same data.
-  const isFull = all.some(own => own.status?.answers && own.status.alarms?.includes('NOSPACE'))
+  const isFull = all.some(node => node.status?.answers && node.status.alarms?.includes('NOSPACE'))
   const above = (is: Finding['is'], value: number | undefined, limit: number): Finding[] =>
     value !== undefined && value > limit ? [{ is, value, limit }] : []
   const unused = dbInUseBytes / dbSizeBytes < troubleAt.inUseShare && dbInUseBytes > troubleAt.inUseFromBytes

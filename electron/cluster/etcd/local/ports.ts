@@ -17,11 +17,11 @@ const portsTo = 32_767
  * @param own ports that must not be drawn, though nobody may listen on them now
  * @returns ports that were free a moment ago and that nobody has drawn lately, all different
  */
-export async function drawPorts(count: number, own: readonly number[] = []): Promise<number[]> {
+export async function drawPorts(count: number, ownPorts: readonly number[] = []): Promise<number[]> {
   const held = new Map<number, Server>()
   while (held.size < count) {
     const port = randomInt(portsFrom, portsTo)
-    const isNew = !held.has(port) && !own.includes(port) && (await markPort(port))
+    const isNew = !held.has(port) && !ownPorts.includes(port) && (await markPort(port))
     const server = isNew && (await holdPort(port))
     if (server) held.set(port, server)
   }

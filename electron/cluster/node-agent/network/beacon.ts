@@ -7,17 +7,17 @@ const beacon = /^ticketcd ([\da-f]{64}) ([\w-]{36})$/
 
 /** Tells the local network that this computer is here. What it hears is only an address to try. */
 export function openBeacon(
-  own: { id: string; runId: string; log: Log },
+  identity: { id: string; runId: string; log: Log },
   onHeard: (id: string, address: string) => void,
 ) {
   const socket = createSocket({ type: 'udp4', reuseAddr: true })
   let isOpen = false
   socket.on('error', err =>
-    own.log.warn({ 'event.action': 'beacon-failed', err }, 'cannot discover computers by broadcast'),
+    identity.log.warn({ 'event.action': 'beacon-failed', err }, 'cannot discover computers by broadcast'),
   )
   socket.on('message', (bytes, { address }) => {
     const [, id, runId] = beacon.exec(bytes.toString()) ?? []
-    if (id && runId !== own.runId) onHeard(id, address)
+    if (id && runId !== identity.runId) onHeard(id, address)
   })
   socket.bind(beaconPort, () => {
     socket.setBroadcast(true)
@@ -27,7 +27,7 @@ export function openBeacon(
     if (!isOpen) return
     // A network that is down takes nothing, and the next beacon follows in a second.
     for (const address of broadcastAddresses())
-      socket.send(`ticketcd ${own.id} ${own.runId}`, beaconPort, address, () => {})
+      socket.send(`ticketcd ${identity.id} ${identity.runId}`, beaconPort, address, () => {})
   }
 }
 

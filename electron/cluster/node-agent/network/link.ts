@@ -32,7 +32,7 @@ export class Link {
   readonly #awaited = new Map<string, Socket>()
 
   constructor(
-    private readonly own: Parts & Pick<Run, 'runId'>,
+    private readonly dependencies: Parts & Pick<Run, 'runId'>,
     private readonly met: Met,
     readonly run: Run,
     readonly isOutgoing: boolean,

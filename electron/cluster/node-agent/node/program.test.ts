@@ -47,8 +47,8 @@ function venueOf(etcds: Record<string, string | undefined>, door = 1): Roster {
 }
 
 /** A computer with one etcd of its own, and no apt. */
-const environmentWith = (own: string, mirror: string) => ({
-  ETCD_BIN: writeEtcd(join(home, own, 'etcd'), own),
+const environmentWith = (name: string, mirror: string) => ({
+  ETCD_BIN: writeEtcd(join(home, name, 'etcd'), name),
   PATH: join(home, 'empty'),
   TICKETCD_ETCD_MIRROR: mirror,
 })

@@ -56,14 +56,14 @@ export const roster = z.looseObject({
 export type Roster = z.infer<typeof roster>
 
 /** All computers end up with the same roll, in whatever order they hear each other. */
-export const merged = (own: Roster, heard: Roster): Roster => ({
+export const merged = (local: Roster, heard: Roster): Roster => ({
   ...heard,
-  ...own,
-  isOnNetwork: own.isOnNetwork || heard.isOnNetwork,
-  computers: newestOfEach(own.computers, heard.computers),
-  keepsData: newestOfEach(own.keepsData, heard.keepsData),
-  struck: [...new Set([...own.struck, ...heard.struck])].sort(),
-  generation: laterGeneration(own.generation, heard.generation),
+  ...local,
+  isOnNetwork: local.isOnNetwork || heard.isOnNetwork,
+  computers: newestOfEach(local.computers, heard.computers),
+  keepsData: newestOfEach(local.keepsData, heard.keepsData),
+  struck: [...new Set([...local.struck, ...heard.struck])].sort(),
+  generation: laterGeneration(local.generation, heard.generation),
 })
 
 function laterGeneration(one: Generation, other: Generation): Generation {
@@ -80,11 +80,11 @@ function newer<Fact extends { edition: number }>(one: Fact, other: Fact): Fact {
 }
 
 function newestOfEach<Fact extends { edition: number }>(
-  own: Record<string, Fact>,
+  local: Record<string, Fact>,
   heard: Record<string, Fact>,
 ) {
-  const newest = Object.entries(heard).map(([id, fact]) => [id, newer(own[id] ?? fact, fact)] as const)
-  return { ...own, ...Object.fromEntries(newest) }
+  const newest = Object.entries(heard).map(([id, fact]) => [id, newer(local[id] ?? fact, fact)] as const)
+  return { ...local, ...Object.fromEntries(newest) }
 }
 
 /** The computers that belong to the venue, in the order in which they joined. */

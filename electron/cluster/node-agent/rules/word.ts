@@ -62,8 +62,8 @@ export function leaderIn(sight: Sight): string | undefined {
   return leading.sort((a, b) => termOf(b) - termOf(a))[0]
 }
 
-export function furthestOfBoth(roster: Roster, own: Reached, heard: Reached): Reached {
-  const furthest = (memberId: string) => Math.max(own[memberId] ?? 0, heard[memberId] ?? 0)
+export function furthestOfBoth(roster: Roster, local: Reached, heard: Reached): Reached {
+  const furthest = (memberId: string) => Math.max(local[memberId] ?? 0, heard[memberId] ?? 0)
   return Object.fromEntries(
     roster.generation.members.list.map(({ memberId }) => [memberId, furthest(memberId)]),
   )

@@ -65,7 +65,7 @@ export function countRows({ z, shift, report, at }: Closing, momentOf: MomentOf,
   // A count may find a currency in which the shift did nothing.
   const currencies = new Set([...report.sections.map(({ currency }) => currency), ...Object.keys(counted)])
   return [...currencies].map(currency => {
-    const moved = report.sections.find(own => own.currency === currency)?.movements ?? []
+    const moved = report.sections.find(section => section.currency === currency)?.movements ?? []
     return {
       closing_key: key,
       z,

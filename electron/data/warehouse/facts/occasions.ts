@@ -14,7 +14,7 @@ export function momentIn(shift: ShiftMark | undefined, at: string, momentOf: Mom
 
 /** The step that did something to the order; undefined for the sale itself, which its seller made. */
 export function stepOf({ steps }: Order, operationId: string | undefined): OrderStep | undefined {
-  return operationId === undefined ? undefined : steps?.find(own => own.operationId === operationId)
+  return operationId === undefined ? undefined : steps?.find(step => step.operationId === operationId)
 }
 
 /** The step under whose seller and till a change of sales counts. A cancellation undoes the sale where it was made. */
@@ -34,8 +34,8 @@ export const sellerOf = (order: Order, step: OrderStep | undefined) =>
 
 /** Why the step with this id moved tickets or money. */
 export function causeOf(order: Order, operationId: string | undefined) {
-  if (order.exchanges?.some(own => own.operationId === operationId)) return 'exchange'
-  const refund = order.refunds.find(own => own.operationId === operationId)
+  if (order.exchanges?.some(exchange => exchange.operationId === operationId)) return 'exchange'
+  const refund = order.refunds.find(refund => refund.operationId === operationId)
   if (!refund) return 'sale'
   if (refund.postponedEventId && order.lines.length === 0) return 'refund'
   if (isCalledOff(order, refund)) return refund.postponedEventId ? 'postponement' : 'cancellation'

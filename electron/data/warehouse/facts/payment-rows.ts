@@ -7,19 +7,19 @@ import { causeOf, type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './oc
 
 /** The money that was taken for an order, deposits included, and the money that went back. */
 export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
-  const taken = order.payments.filter(own => own.amountMinor > 0 && isForOrder(order, own))
+  const taken = order.payments.filter(payment => payment.amountMinor > 0 && isForOrder(order, payment))
   const returned = order.refunds.filter(({ status, amountMinor }) => status !== 'due' && amountMinor > 0)
   return [
-    ...taken.map(own => takenRow(order, own, momentOf)),
-    ...returned.map(own => {
-      const step = stepOf(order, (own.dueSince && payingStep(order.steps, own.at)) || own.operationId)
+    ...taken.map(payment => takenRow(order, payment, momentOf)),
+    ...returned.map(refund => {
+      const step = stepOf(order, (refund.dueSince && payingStep(order.steps, refund.at)) || refund.operationId)
       return rowOf(
         order,
-        own,
-        own.refundId,
+        refund,
+        refund.refundId,
         step,
-        causeOf(order, own.operationId),
-        -own.amountMinor,
+        causeOf(order, refund.operationId),
+        -refund.amountMinor,
         momentOf,
       )
     }),
@@ -28,13 +28,13 @@ export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
 
 /** The card payments that have bought nothing, and their paying back. */
 export function strayChargeRows(order: Order, momentOf: MomentOf): PaymentRow[] {
-  return order.payments.flatMap(own => {
-    if (own.status === 'pending' || own.status === 'declined' || isForOrder(order, own)) return []
-    const taken = takenRow(order, own, momentOf)
-    if (own.status !== 'refunded') return [taken]
-    const step = order.steps?.find(({ action, at }) => isAction(action, 'paid-back') && at >= own.at)
-    const back = { method: own.method, at: step?.at ?? own.at, shift: step?.shift }
-    return [taken, rowOf(order, back, own.paymentId, step, 'refund', -own.amountMinor, momentOf)]
+  return order.payments.flatMap(payment => {
+    if (payment.status === 'pending' || payment.status === 'declined' || isForOrder(order, payment)) return []
+    const taken = takenRow(order, payment, momentOf)
+    if (payment.status !== 'refunded') return [taken]
+    const step = order.steps?.find(({ action, at }) => isAction(action, 'paid-back') && at >= payment.at)
+    const back = { method: payment.method, at: step?.at ?? payment.at, shift: step?.shift }
+    return [taken, rowOf(order, back, payment.paymentId, step, 'refund', -payment.amountMinor, momentOf)]
   })
 }
 

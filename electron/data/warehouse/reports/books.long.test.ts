@@ -243,8 +243,8 @@ it('keeps the venue’s names for its accounts, and refuses an empty one or one 
   const { reports } = (await venue.start()).manager
   const seen = await reports.accounts({})
   expect(seen.numbers).toEqual(usualAccounts)
-  const name = (own: object) =>
-    reports.setAccounts({ seen, wanted: { ...seen, numbers: { ...seen.numbers, ...own } } })
+  const name = (overrides: object) =>
+    reports.setAccounts({ seen, wanted: { ...seen, numbers: { ...seen.numbers, ...overrides } } })
   await name({ tickets: '8300' })
   await name({ cash: ' Till ' })
   await expect(name({ tickets: '8400' })).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })

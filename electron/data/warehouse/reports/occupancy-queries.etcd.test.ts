@@ -109,7 +109,7 @@ it('tells of each place how it stands, when it sold and for how much', async () 
   const packed = await venue.read('seats-packed', { eventId })
   const inHall = packed.filter(({ areaId }) => areaId === hall.areaId)
   const slotsOf = (standing: string) => {
-    const row = inHall.find(own => own.standing === standing)
+    const row = inHall.find(row => row.standing === standing)
     return (JSON.parse(String(row?.slots)) as number[]).sort()
   }
   expect(inHall).toHaveLength(4)

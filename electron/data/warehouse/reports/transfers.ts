@@ -63,7 +63,7 @@ const transfers: Transfer[] = [
       detail: 'event',
     },
     { debit: 'deposits', credit: 'ticketsOwed', amount: 'ahead', tax: 'ahead_tax', detail: 'event' },
-  ].map(own => ({ ...own, from: 'by_event', rate: 'tax_rate', cause: 'cause', subject: 'named' })),
+  ].map(transfer => ({ ...transfer, from: 'by_event', rate: 'tax_rate', cause: 'cause', subject: 'named' })),
   {
     from: 'by_event',
     debit: 'ticketsOwed',
@@ -96,11 +96,11 @@ const transfers: Transfer[] = [
       what: "'gift-cards'",
       cause: "if(quantity > 0, 'gift-cards', 'refund')",
     },
-  ].map(own => ({
+  ].map(transfer => ({
     debit: 'deposits',
     amount: 'paid_minor',
-    ...own,
-    cause: own.cause ?? "if(quantity > 0, 'sale', 'refund')",
+    ...transfer,
+    cause: transfer.cause ?? "if(quantity > 0, 'sale', 'refund')",
   })),
   {
     from: 'issued_gifts',

@@ -49,8 +49,8 @@ export const day = column('day')
 export const instant = column('instant')
 
 /** A nullable column. */
-export function optional<K extends ColumnKind>(own: Column<K, false>): Column<K, true> {
-  return { ...own, isOptional: true }
+export function optional<K extends ColumnKind>(base: Column<K, false>): Column<K, true> {
+  return { ...base, isOptional: true }
 }
 
 type TableName = keyof typeof tablesText

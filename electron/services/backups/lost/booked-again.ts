@@ -18,14 +18,14 @@ export async function bookedAgain(
   const { sequences, modRevision } = await options.auditLog.latest()
   const { payments, refunds } = lostMoney(states)
   const shifts = [
-    ...payments.flatMap(own => [own, ...(own.corrected ?? [])]),
+    ...payments.flatMap(payment => [payment, ...(payment.corrected ?? [])]),
     ...refunds,
     ...lostSteps(states).filter(({ action }) =>
       isAction(action, 'payment-corrected', 'paid-back', 'exchange'),
     ),
   ].map(({ shift }) => shift)
   const [first] = shifts
-  const isPlain = first && shifts.every(own => isSameShift(first, own))
+  const isPlain = first && shifts.every(shift => isSameShift(first, shift))
   const { shift, other } = await joinShift(options, sequences, isPlain ? first : undefined)
   if (!shift) return undefined
   const booked = posted(options, sequences, { ...(before && { before }), after, shift, hasReceipt: false })

@@ -36,7 +36,7 @@ export async function codesAgain(connection: Connection, states: OrderStates) {
 
 function voucherAfter(code: string, kv: KeyValue | undefined, { before, after }: OrderStates) {
   const usesOf = (order?: Order) =>
-    order && keptLines(order).length > 0 && order.discounts.some(own => own.code === code) ? 1 : 0
+    order && keptLines(order).length > 0 && order.discounts.some(discount => discount.code === code) ? 1 : 0
   const more = usesOf(after) - usesOf(before)
   const now = kv && voucher.edit(kv)
   if (more > 0 && (!now || now.uses >= (now.maxUses ?? Infinity))) throw obstacle('voucher', { code })
@@ -68,7 +68,7 @@ function soldAgain(
 }
 
 function asSoldIn(order: Order | undefined, code: string): Pick<StoredGift, 'issuedMinor' | 'state'> {
-  const line = order && keptGoods(order).find(own => own.code === code)
+  const line = order && keptGoods(order).find(item => item.code === code)
   if (!line) return { issuedMinor: 0, state: 'cancelled' }
   return hasValidTickets(order)
     ? { issuedMinor: line.priceMinor, state: undefined }
@@ -79,7 +79,7 @@ function asSoldIn(order: Order | undefined, code: string): Pick<StoredGift, 'iss
 function spentFrom(code: string, order: Order | undefined): number {
   const { payments = [], refunds = [] } = order ?? {}
   const ofCard = (all: Order['payments' | 'refunds']) =>
-    sum(all.map(own => (own.method === 'gift' && own.reference === code ? own.amountMinor : 0)))
+    sum(all.map(payment => (payment.method === 'gift' && payment.reference === code ? payment.amountMinor : 0)))
   return (
     ofCard(payments.filter(({ status }) => status === 'captured' || status === 'pending')) - ofCard(refunds)
   )

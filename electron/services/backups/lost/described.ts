@@ -74,11 +74,11 @@ function summaryOf(
 ): Pick<LostOrder, 'money' | 'goods' | 'places' | 'starts' | 'tickets' | 'askedMinor'> {
   const { before, after } = states
   const { payments, refunds } = lostMoney(states)
-  const part = (sign: number) => (own: Payment | Refund) => ({
-    method: own.method,
-    amountMinor: sign * movedMinor(own),
-    code: own.method === 'gift' ? own.reference : undefined,
-    shift: own.shift?.number,
+  const part = (sign: number) => (payment: Payment | Refund) => ({
+    method: payment.method,
+    amountMinor: sign * movedMinor(payment),
+    code: payment.method === 'gift' ? payment.reference : undefined,
+    shift: payment.shift?.number,
   })
   const paidBack = payments.filter(({ status }) => status === 'refunded')
   const returned = new Set(refunds.flatMap(({ lines }) => lines.map(claimKey)))
@@ -86,7 +86,7 @@ function summaryOf(
     before && returned.size > 0 ? after.lines.filter(line => returned.has(claimKey(line))) : keptLines(after)
   return {
     money: [...payments.map(part(1)), ...[...paidBack, ...refunds].map(part(-1))].filter(
-      own => own.amountMinor !== 0,
+      entry => entry.amountMinor !== 0,
     ),
     askedMinor: openCard(after)?.amountMinor,
     goods: before ? [] : keptGoods(after),

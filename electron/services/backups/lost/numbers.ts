@@ -64,7 +64,7 @@ export async function sequencesBehind(
     const kv = found.get(sequences.key(terminalId))
     const { lastOrder = 0, lastReceipt = 0, lastInvoice = 0 } = kv ? sequences.read(kv) : {}
     const numbers = { lastOrder, lastReceipt, lastInvoice }
-    const beyond = given.filter(own => own.terminalId === terminalId && own.n > numbers[own.name])
+    const beyond = given.filter(number => number.terminalId === terminalId && number.n > numbers[number.name])
     if (beyond.length === 0) return []
     const { comparedWith = replica.epoch } = replica.state.terminals.get(terminalId) ?? {}
     if (comparedWith !== replica.epoch) throw obstacle('till', { terminalId })

@@ -16,7 +16,7 @@ export function originOf(states: OrderStates): Posting['origin'] {
   const isSale = !before && payments.some(({ paymentId }) => paymentId.startsWith(`${after.orderId}.`))
   const step = isSale
     ? undefined
-    : (steps.find(({ at }) => money.some(own => own.at === at)) ?? steps.findLast(({ shift }) => shift))
+    : (steps.find(({ at }) => money.some(payment => payment.at === at)) ?? steps.findLast(({ shift }) => shift))
   const { by: actor = after.seller, action = 'sale', at = madeAt(after) } = step ?? {}
   const numbers = parsed([...new Set(money.flatMap(({ receipt }) => receipt ?? []))])
   return { actor, action, at, receipts: numbers.map(({ terminalId, n }) => ({ terminalId, receipt: n })) }
@@ -27,12 +27,12 @@ export function lostCards(state: ReplicaState, { before, after }: OrderStates) {
   const cardsOf = ({ payments, refunds }: Order, sign: number) =>
     [
       ...payments.filter(({ status }) => status === 'captured' || status === 'refund-due'),
-      ...refunds.flatMap(own => (own.status === 'due' ? [] : { ...own, amountMinor: -own.amountMinor })),
+      ...refunds.flatMap(refund => (refund.status === 'due' ? [] : { ...refund, amountMinor: -refund.amountMinor })),
     ]
       .filter(({ method, receipt }) => method === 'card' && receipt)
-      .map(own => ({ ...takenAt(state, own), at: own.at, amountMinor: sign * own.amountMinor }))
+      .map(payment => ({ ...takenAt(state, payment), at: payment.at, amountMinor: sign * payment.amountMinor }))
   const all = [...cardsOf(after, 1), ...(before ? cardsOf(before, -1) : [])]
-  return merged(all, ['amountMinor'], own => `${own.terminalId} ${own.at}`).filter(
-    own => own.amountMinor !== 0,
+  return merged(all, ['amountMinor'], payment => `${payment.terminalId} ${payment.at}`).filter(
+    payment => payment.amountMinor !== 0,
   )
 }

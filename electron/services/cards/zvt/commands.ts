@@ -16,7 +16,7 @@ export function commandsFor(terminal: { password: string; printsAtTill: boolean 
   const password = bcd(terminal.password, 3)
   const currency = bcd(currencyNumber, 2)
   const money = (minor: number) => [field.amount, ...bcd(minor, 6), field.currency, ...currency]
-  const command = (own: number, ...data: number[]): Command => ({ control: own, data })
+  const command = (control: number, ...data: number[]): Command => ({ control: control, data })
   const repeat = (bits: number) => command(control.repeatReceipt, ...password, field.service, bits)
   const configByte = config.sendsStatuses | (terminal.printsAtTill ? config.tillPrints : 0)
   return {

@@ -26,7 +26,7 @@ export function numberIn(bytes: Buffer | undefined): number | undefined {
   return /^\d+$/.test(digits) ? Number(digits) : undefined
 }
 
-const sized = (size: number, ...fields: number[]) => fields.map(own => [own, size] as const)
+const sized = (size: number, ...fields: number[]) => fields.map(field => [field, size] as const)
 
 /** A field does not say how long it is, so the driver must also know those that it skips. */
 const fixedBytes = new Map([

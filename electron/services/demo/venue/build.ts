@@ -55,7 +55,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...weekOfShifts(calendar, shows, nowMs),
   ].sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
   await mapInSlices(past, ({ happen }) => happen(office))
-  const firstCame = new Map([...office.orders.values()].reverse().map(own => [own.buyer, own.startedAt]))
+  const firstCame = new Map([...office.orders.values()].reverse().map(order => [order.buyer, order.startedAt]))
 
   return [
     ...settings(shows),
@@ -81,7 +81,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...packageEntries,
     ...entries(shows, enrolledAt),
     ...waitingList(customers, new Date(nowMs).toISOString()),
-    ...customers.map(own => customerEntry(own, firstCame.get(own.username) ?? enrolledAt, random)),
+    ...customers.map(customer => customerEntry(customer, firstCame.get(customer.username) ?? enrolledAt, random)),
   ]
 }
 

@@ -38,7 +38,7 @@ export function buyersAt(daysAgo: number, customers: readonly Profile[]): string
     if (daysAgo > 190) return n % 5 === 1 ? n - 1 : n
     return n % 5 === 0 ? (n % 60) + 2 : n
   }
-  return [...usernames, ...drawn.map((own, n) => drawn[inPlaceOf(n)] ?? own)]
+  return [...usernames, ...drawn.map((customer, n) => drawn[inPlaceOf(n)] ?? customer)]
 }
 
 const handleOf = (name: string) => folded(name.replaceAll("'", '')).replaceAll(' ', '.')

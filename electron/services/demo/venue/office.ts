@@ -103,8 +103,8 @@ export class Office {
     return [
       ...(await mapInSlices(this.orders.values(), orderEntries)).flat(),
       ...this.#written,
-      ...this.movements.map(own => ({ key: movementKey(own), value: movement.encode(own) })),
-      ...this.closings.map(own => ({ key: closingKey(own.shift), value: closing.encode(own) })),
+      ...this.movements.map(record => ({ key: movementKey(record), value: movement.encode(record) })),
+      ...this.closings.map(record => ({ key: closingKey(record.shift), value: closing.encode(record) })),
       ...[...this.#drawers].map(([number, own]) => ({ key: drawerKey(number), value: drawer.encode(own) })),
       { key: seriesKey, value: series.encode(this.#series) },
       ...[...this.#books.values()].map(books => books.sequences()),

@@ -26,7 +26,7 @@ const packages: Package[] = [
   { ...terms, packageId: 'three', name: 'Pick Three', choose: 3, prices: pricesAt(0.62) },
 ]
 
-export const packageEntries: Entry[] = packages.map(own => ({
-  key: keyspace.package.key(own.packageId),
-  value: keyspace.package.encode(own),
+export const packageEntries: Entry[] = packages.map(pack => ({
+  key: keyspace.package.key(pack.packageId),
+  value: keyspace.package.encode(pack),
 }))

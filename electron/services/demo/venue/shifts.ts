@@ -87,7 +87,7 @@ function move(
 /** Everything above the safe's stock goes to the bank, in notes of fifty. */
 function bankTakings(office: Office, occasion: Occasion): void {
   const ofSafe = office.movements[0]?.to?.number ?? 0
-  const heldMinor = office.movements.reduce((sum, own) => sum + movedInto(ofSafe, own), 0)
+  const heldMinor = office.movements.reduce((sum, movement) => sum + movedInto(ofSafe, movement), 0)
   const amountMinor = Math.floor((heldMinor - demoWeek.safe.stock) / 50_00) * 50_00
   const reason = `B-${office.closings.length}`
   if (amountMinor > 0) move(office, occasion, safe, { kind: 'bank-bag', amountMinor, reason })
@@ -158,7 +158,7 @@ function shiftIn(cash: CashBook, drawer: number): Shift {
 const reportOn = ({ posted, movements }: Office, shift: Shift): ShiftReport =>
   reportOf(shift, {
     posted: posted.filter(({ posting }) => posting.shift?.number === shift.number),
-    movements: movements.filter(own => movedInto(shift.number, own) !== 0),
+    movements: movements.filter(movement => movedInto(shift.number, movement) !== 0),
     openings: 0,
   })
 
@@ -170,7 +170,7 @@ function labelsOf(shows: readonly Show[], { sections }: ShiftReport): Closing['l
         .filter(({ priceType }) =>
           tickets.some(row => row.eventId === eventId && row.priceType === priceType),
         )
-        .map(own => [own.priceType, own.name])
+        .map(priceType => [priceType.priceType, priceType.name])
       return prices.length > 0 ? [[eventId, { name, start, prices: Object.fromEntries(prices) }]] : []
     }),
   )

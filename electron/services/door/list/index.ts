@@ -66,9 +66,9 @@ export class DoorList {
 
   today = (shiftMs = 0): number => this.momentOf(this.now() + shiftMs).day
 
-  performance = (eventId: string | undefined) => this.house.performances.find(own => own.eventId === eventId)
+  performance = (eventId: string | undefined) => this.house.performances.find(performance => performance.eventId === eventId)
 
-  till = (terminalId: string) => this.house.tills.find(own => own.terminalId === terminalId)
+  till = (terminalId: string) => this.house.tills.find(till => till.terminalId === terminalId)
 
   passed = ({ at, door, terminalId }: Passage): Passed => ({
     at,
@@ -80,47 +80,47 @@ export class DoorList {
   near(): Performance[] {
     const [today, now] = [this.today(), this.now()]
     return this.house.performances.filter(
-      own =>
-        (own.firstDay <= today + 1 && (own.lastDay >= today || isListed(own, now))) || this.hasLeftToday(own),
+      performance =>
+        (performance.firstDay <= today + 1 && (performance.lastDay >= today || isListed(performance, now))) || this.hasLeftToday(performance),
     )
   }
 
   /** Those that should have been today. Their guests may still come to the door. */
   calledOff(): Performance[] {
     const [today, ofToday] = [this.today(), this.admitting(undefined)]
-    return this.house.performances.filter(own =>
-      ofToday.includes(own)
-        ? own.isCancelled
-        : own.oldDay === today && (own.isCancelled || this.awaitsNewDate(own)),
+    return this.house.performances.filter(performance =>
+      ofToday.includes(performance)
+        ? performance.isCancelled
+        : performance.oldDay === today && (performance.isCancelled || this.awaitsNewDate(performance)),
     )
   }
 
   /** The chosen performance, or else all of today. */
   admitting(eventId: string | undefined): Performance[] {
     const [today, now] = [this.today(), this.now()]
-    return this.house.performances.filter(own =>
+    return this.house.performances.filter(performance =>
       eventId
-        ? own.eventId === eventId && !this.awaitsNewDate(own)
-        : (own.firstDay <= today && today <= own.lastDay) || isOn(own, now),
+        ? performance.eventId === eventId && !this.awaitsNewDate(performance)
+        : (performance.firstDay <= today && today <= performance.lastDay) || isOn(performance, now),
     )
   }
 
   /** Those whose guests may be in the house: the ones that a door admits to, and those that were called off today. */
   hosting(eventId: string | undefined): Performance[] {
-    const calledOff = this.calledOff().filter(own => !eventId || own.eventId === eventId)
+    const calledOff = this.calledOff().filter(cancellation => !eventId || cancellation.eventId === eventId)
     return [...new Set([...this.admitting(eventId), ...calledOff])]
   }
 
   /** Whether it should have been today, and has gone to a later day. */
-  private hasLeftToday = (own: Performance): boolean =>
-    own.oldDay === this.today() && this.today() < own.firstDay && !isOn(own, this.now())
+  private hasLeftToday = (performance: Performance): boolean =>
+    performance.oldDay === this.today() && this.today() < performance.firstDay && !isOn(performance, this.now())
 
   /** Whether its guests are being sent home. */
-  isOff = (own: Performance): boolean => own.isCancelled || this.hasLeftToday(own)
+  isOff = (performance: Performance): boolean => performance.isCancelled || this.hasLeftToday(performance)
 
   /** The day on which those came in who are in the venue now. */
-  nightOf = (own: Performance, ticketType?: string): string =>
-    this.hasLeftToday(own) ? dayText(this.today()) : this.dayOf(own, ticketType).day
+  nightOf = (performance: Performance, ticketType?: string): string =>
+    this.hasLeftToday(performance) ? dayText(this.today()) : this.dayOf(performance, ticketType).day
 
   /** The blank whose guest the order stands for. A clash passes its guest on to the order that gives them a place. */
   private blankOf(order: ListedOrder): ListedOrder['blank'] {
@@ -141,16 +141,16 @@ export class DoorList {
   }
 
   /** Whether the order is a blank whose guest came in without a scan, on that day. */
-  cameUnscanned(order: ListedOrder, own: Performance): boolean {
+  cameUnscanned(order: ListedOrder, performance: Performance): boolean {
     const manualTicket = this.blankOf(order)
-    if (!manualTicket?.isInUse || manualTicket.eventId !== own.eventId) return false
-    const day = this.hasLeftToday(own) ? this.today() : this.dayAt(own.start)
-    return this.dayAt(manualTicket.soldFor ?? own.start) === day
+    if (!manualTicket?.isInUse || manualTicket.eventId !== performance.eventId) return false
+    const day = this.hasLeftToday(performance) ? this.today() : this.dayAt(performance.start)
+    return this.dayAt(manualTicket.soldFor ?? performance.start) === day
   }
 
   /** A postponed performance admits nobody before its new day, so that no ticket is used up on the old one. */
-  awaitsNewDate = (own: Performance): boolean =>
-    own.isPostponed && !own.isCancelled && this.today() < own.firstDay && !isOn(own, this.now())
+  awaitsNewDate = (performance: Performance): boolean =>
+    performance.isPostponed && !performance.isCancelled && this.today() < performance.firstDay && !isOn(performance, this.now())
 
   /** A blank counts as in on the day that it was sold for. On a new date its guest has yet to come. */
   needsNoScan(order: ListedOrder, { eventId, start }: Pick<Performance, 'eventId' | 'start'>): boolean {
@@ -171,7 +171,7 @@ export class DoorList {
   /** The day on which a ticket counts now. For a single performance that is its own, whatever the clock says. */
   dayOf({ firstDay, lastDay, passes }: Performance, ticketType?: string): { day: string; isValid: boolean } {
     const within = (shiftMs: number) => Math.min(lastDay, Math.max(firstDay, this.today(shiftMs)))
-    const days = firstDay < lastDay ? passes.find(own => own.ticketType === ticketType)?.days : undefined
+    const days = firstDay < lastDay ? passes.find(pass => pass.ticketType === ticketType)?.days : undefined
     const valid = days && [0, -clockSlackMs, clockSlackMs].map(within).find(day => days.includes(day))
     return { day: dayText(valid ?? within(0)), isValid: !days || valid !== undefined }
   }

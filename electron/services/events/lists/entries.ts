@@ -56,7 +56,7 @@ export function entriesOf(
   nowMs: number,
   stored: StoredList | undefined = settingOf(state, list),
 ): ListEntry[] {
-  const named = (name: string) => stored?.places?.find(own => own.name === name) ?? { name }
+  const named = (name: string) => stored?.places?.find(place => place.name === name) ?? { name }
   const listed = stored?.types ?? stored?.names?.map(named) ?? []
   const usual = list === 'priceTypes' && listed.length === 0 ? usualPriceTypes(state) : []
   const used = (stored ? openEvents(state, nowMs) : knownEvents(state)).flatMap(usedBy[list])

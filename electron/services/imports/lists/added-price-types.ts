@@ -6,14 +6,14 @@ import type { Held, Parts, Write } from './shelf'
 const setting = listSetting('priceTypes')
 
 const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
-  types.flatMap(({ prices }) => prices.map(own => own.priceType))
+  types.flatMap(({ prices }) => prices.map(price => price.priceType))
 
 /** A programme may add price types to the venue's list. They go with the last imported performance that has them. */
 export function openAddedPriceTypes({ connection, replica, clock }: Parts, events: readonly Held[]) {
   const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
   const ofVenue = entriesOf(replica.state, 'priceTypes', clock.now())
-    .map(own => own.priceType)
-    .filter(own => !added.has(own ?? ''))
+    .map(entry => entry.priceType)
+    .filter(priceType => !added.has(priceType ?? ''))
   /** By the performances that lose their prices. */
   const givenUp = new Map<string, readonly string[]>()
 
@@ -25,14 +25,14 @@ export function openAddedPriceTypes({ connection, replica, clock }: Parts, event
     giveUp: (eventId: string, priceTypes: readonly string[] = []): void =>
       void givenUp.set(eventId, priceTypes),
     async removed(): Promise<Write[]> {
-      const used = knownEvents(replica.state).flatMap(own =>
-        givenUp.has(own.event.eventId) ? [] : idsOf(own.types),
+      const used = knownEvents(replica.state).flatMap(known =>
+        givenUp.has(known.event.eventId) ? [] : idsOf(known.types),
       )
-      const unused = [...givenUp.values()].flat().filter(own => !used.includes(own))
+      const unused = [...givenUp.values()].flat().filter(priceType => !used.includes(priceType))
       const kv = unused.length > 0 && (await connection.get(setting.key()))
       if (!kv) return []
       const stored = setting.edit(kv)
-      const left = stored.types?.filter(own => !unused.includes(own.priceType ?? '')) ?? []
+      const left = stored.types?.filter(type => !unused.includes(type.priceType ?? '')) ?? []
       return [
         {
           held: { ...kv, value: {} },

@@ -33,7 +33,7 @@ const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as cons
 const addressKey = (email: string | undefined) => email && owner.key(email.toLowerCase())
 
 const withLines = (text = '', more: string) =>
-  [...new Set([text, more].flatMap(own => own.split('\n')))].filter(Boolean).join('\n').slice(0, 2_000)
+  [...new Set([text, more].flatMap(note => note.split('\n')))].filter(Boolean).join('\n').slice(0, 2_000)
 
 const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents']>[string]) => ({
   isGiven,
@@ -174,7 +174,7 @@ export async function customerShelf(
     ...Object.fromEntries(details.map(field => [field, value[field]])),
     oldId: value.brought?.oldId ?? value.username,
     name: value.name,
-    email: [value.username, ...(value.doubles ?? [])].map(own => byName.get(own)?.value.email).find(Boolean),
+    email: [value.username, ...(value.doubles ?? [])].map(name => byName.get(name)?.value.email).find(Boolean),
     consents: Object.fromEntries(
       purposes.flatMap(purpose =>
         value.consents?.[purpose] ? [[purpose, answerOf(value.consents[purpose])]] : [],
@@ -284,7 +284,7 @@ export async function customerShelf(
       Boolean(said.email && (isFree || isShared)) ||
       Boolean(otherTown && !had.notes?.includes(otherTown))
     const isOutweighed = purposes.some(
-      own => answering.consents?.[own] && answering.consents[own].isGiven !== had.consents?.[own]?.isGiven,
+      purpose => answering.consents?.[purpose] && answering.consents[purpose].isGiven !== had.consents?.[purpose]?.isGiven,
     )
     return differs || isOutweighed ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
   }

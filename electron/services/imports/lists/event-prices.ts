@@ -30,11 +30,11 @@ function pricesByPart(state: ReplicaState, event: Event) {
   const all = [...(inventory?.ticketTypes.values() ?? [])].flatMap(({ value: { sells, prices } }) =>
     (sells.by === 'area'
       ? [inventory?.areas.get(sells.areaId)?.area?.value.name]
-      : sells.zones.map(zoneId => zones.find(own => own.zoneId === zoneId)?.name)
+      : sells.zones.map(zoneId => zones.find(zone => zone.zoneId === zoneId)?.name)
     ).map((name = '') => ({ name, prices })),
   )
   const isPlain =
-    all.length <= partPricesAtMost && new Set(all.map(own => own.name).filter(Boolean)).size === all.length
+    all.length <= partPricesAtMost && new Set(all.map(price => price.name).filter(Boolean)).size === all.length
   return isPlain ? all : undefined
 }
 
@@ -44,7 +44,7 @@ export function partPrices(state: ReplicaState, event: Event): Performance['part
     name,
     priceMinor: prices[0]?.priceMinor ?? 0,
   }))
-  return new Set(all?.map(own => own.priceMinor)).size > 1 ? all : undefined
+  return new Set(all?.map(price => price.priceMinor)).size > 1 ? all : undefined
 }
 
 /** The zones of a plan that have seats, each with the names of the sections that those are in. */
@@ -58,7 +58,7 @@ export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' 
     .map(({ zoneId, name }) => ({
       zoneId,
       name,
-      sections: painted.flatMap(own => (own.zoneIds.has(zoneId) ? own.name : [])),
+      sections: painted.flatMap(part => (part.zoneIds.has(zoneId) ? part.name : [])),
     }))
     .filter(({ sections }) => sections.length > 0)
 }
@@ -71,13 +71,13 @@ export function otherPrices(state: ReplicaState, event: Event): Performance['oth
   )
   const isEverywhere = (one: NewTicketType['prices'][number]) =>
     all.every(prices =>
-      prices.some(own => own.priceType === one.priceType && own.priceMinor === one.priceMinor),
+      prices.some(price => price.priceType === one.priceType && price.priceMinor === one.priceMinor),
     )
   const others = [
     ...(all[0] ?? []).filter(isEverywhere).map(({ name, priceMinor }) => ({ name, priceMinor })),
-    ...(pricesByPart(state, event) ?? []).flatMap(own =>
-      furtherOf(own).flatMap(one =>
-        isEverywhere(one) ? [] : { name: one.name, priceMinor: one.priceMinor, part: own.name },
+    ...(pricesByPart(state, event) ?? []).flatMap(part =>
+      furtherOf(part).flatMap(one =>
+        isEverywhere(one) ? [] : { name: one.name, priceMinor: one.priceMinor, part: part.name },
       ),
     ),
   ]
@@ -94,7 +94,7 @@ export function placesOf(
   const areas = !plan && capacity ? [{ ...floor, capacity } satisfies NewArea] : []
   const { priceType, priceName } = termsOf(state, {})
   const priceFor = ({ name }: { name: string }) =>
-    parts.find(own => own.name === name)?.priceMinor ?? priceMinor
+    parts.find(part => part.name === name)?.priceMinor ?? priceMinor
   const sold: Pick<NewTicketType, 'name' | 'sells'>[] = [
     ...(version ? zonesOf(state, version) : []).map(({ zoneId, name }) => ({
       name,
@@ -105,18 +105,18 @@ export function placesOf(
       sells: { by: 'area' as const, areaId },
     })),
   ]
-  if (sold.some(own => priceFor(own) === undefined)) return { areas, ticketTypes: [] }
+  if (sold.some(ticketType => priceFor(ticketType) === undefined)) return { areas, ticketTypes: [] }
   function furtherIn(part: string) {
-    const there = others.filter(own => (own.part ?? part) === part)
+    const there = others.filter(other => (other.part ?? part) === part)
     const further: NewTicketType['prices'] = []
-    const isFree = (own: { priceType: string }) =>
-      [{ priceType }, ...further].every(had => had.priceType !== own.priceType)
+    const isFree = (candidate: { priceType: string }) =>
+      [{ priceType }, ...further].every(had => had.priceType !== candidate.priceType)
     for (const other of there) {
       // Two columns may mean one of the venue's price types, such as `OAP` and `Concession`. The one with its name gets
       // it.
       const listed = listedPriceType(state, other.name)
       const isOthers = there.some(
-        own => own !== other && newPriceType(own.name).priceType === listed?.priceType,
+        candidate => candidate !== other && newPriceType(candidate.name).priceType === listed?.priceType,
       )
       const named = [(!isOthers && listed) || [], newPriceType(other.name)].flat().find(isFree)
       if (named) further.push({ priceMinor: other.priceMinor, ...named })
@@ -125,11 +125,11 @@ export function placesOf(
   }
   return {
     areas,
-    ticketTypes: sold.map((own, n) => ({
-      ...own,
+    ticketTypes: sold.map((ticketType, n) => ({
+      ...ticketType,
       type: `ticket-${n + 1}`,
       note: '',
-      prices: [{ priceType, name: priceName, priceMinor: priceFor(own) ?? 0 }, ...furtherIn(own.name)],
+      prices: [{ priceType, name: priceName, priceMinor: priceFor(ticketType) ?? 0 }, ...furtherIn(ticketType.name)],
       perOrder: null,
     })),
   }

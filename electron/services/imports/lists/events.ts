@@ -238,11 +238,11 @@ export async function eventShelf({
     async restore(held, value) {
       const guards = value
         ? await guardsFor(held.value, value)
-        : await unsold(held.value).then(own => own && [own])
+        : await unsold(held.value).then(result => result && [result])
       const { pricedIn, priceTypes, importId: last } = held.value.brought ?? {}
       const types = [...(replica.state.inventories.get(held.value.eventId)?.ticketTypes.values() ?? [])]
       const losesTyped =
-        (!value || pricedIn === last) && types.some(own => own.modRevision > held.modRevision)
+        (!value || pricedIn === last) && types.some(type => type.modRevision > held.modRevision)
       if (!guards) return 'has-tickets'
       if (losesTyped) return 'priced-here'
       if (!value || pricedIn === last) addedPriceTypes.giveUp(held.value.eventId, priceTypes)

@@ -33,7 +33,7 @@ export function listedPriceType(state: ReplicaState, said: string) {
   const named = listed
     .filter(({ name }) => isIn(` ${folded(name)}`))
     .sort((a, b) => isGeneral(a.name) - isGeneral(b.name) || b.name.length - a.name.length)
-  const { priceType, name = '' } = named[0] ?? listed.find(own => meant && own.priceType === meant) ?? {}
+  const { priceType, name = '' } = named[0] ?? listed.find(entry => meant && entry.priceType === meant) ?? {}
   return priceType ? { priceType, name } : undefined
 }
 
@@ -63,7 +63,7 @@ export function takenAs(state: ReplicaState, { kind, entries }: Entries): Record
   for (const { otherPrices: others = [] } of kind === 'events' ? entries : [])
     for (const { name } of others) {
       const { name: listed = name } = listedPriceType(state, name) ?? {}
-      if (!others.some(own => folded(own.name) === folded(listed))) pairs.set(name, listed)
+      if (!others.some(other => folded(other.name) === folded(listed))) pairs.set(name, listed)
     }
   const seen = new Set<string>()
   for (const { tickets, performance, priceName: ofRow, isUnpriced } of kind === 'tickets' ? entries : [])
@@ -75,7 +75,7 @@ export function takenAs(state: ReplicaState, { kind, entries }: Entries): Record
       seen.add(key)
       const { priceType, priceName } = priceTypeOf(state, said)
       const offered = [...(inventory?.ticketTypes.values() ?? [])].flatMap(({ value }) => value.prices)
-      if (offered[0] && !offered.some(own => own.priceType === priceType))
+      if (offered[0] && !offered.some(price => price.priceType === priceType))
         pairs.set(`${said} (${inventory?.event?.value.name})`, offered[0].name)
       else if (folded(said.replace(/ \(.*\)$/, '')) !== folded(priceName)) pairs.set(said, priceName)
     }

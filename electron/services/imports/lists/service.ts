@@ -143,13 +143,13 @@ export function createImports(parts: Parts): Imports {
     async takeBack(by, { importId, isTrial = false }) {
       const all = await stored()
       const record = found(
-        all.find(own => own.importId === importId),
+        all.find(record => record.importId === importId),
         'import',
         importId,
       )
       const kind = found(record.kind === 'other' ? undefined : record.kind, 'import', importId)
-      const earlier = all.flatMap(own =>
-        own.kind === kind && own.state === 'taken-back' && own.importId !== importId ? own.importId : [],
+      const earlier = all.flatMap(record =>
+        record.kind === kind && record.state === 'taken-back' && record.importId !== importId ? record.importId : [],
       )
       const occasion = { parts, by, importId }
       const takeBack = createTakeBack({ importId, isTrial, earlier })

@@ -68,7 +68,7 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
   }
 
   const named = (kept: Records, left: Map<Held, WhyStays>): Staying[] =>
-    [...left].map(([held, why]) => ({ name: kept.nameOf(held), why })).filter(own => own.name)
+    [...left].map(([held, why]) => ({ name: kept.nameOf(held), why })).filter(item => item.name)
 
   return async (shelf: Shelf<Entry>, writer: Writer): Promise<Undone & { stay: Staying[] }> => {
     const rowsOf = (held: Held) => shelf.rowsOf?.({ ...held, value: asLeftBy(held.value, importId) }) ?? 1

@@ -20,7 +20,7 @@ export function venueTermsOf(state: ReplicaState): VenueTerms {
 
   const layouts = [...state.plans.values()].flatMap(({ value: { hallId, layoutId, version, ...plan } }) => {
     const hall = state.halls.get(hallId)?.value
-    const layout = hall?.layouts.find(own => own.layoutId === layoutId)
+    const layout = hall?.layouts.find(layout => layout.layoutId === layoutId)
     if (!hall || !layout || plan.state !== 'published') return []
     const areas = [
       ...plan.sections.map(({ sectionId, name }) => ({ ...seated(sectionId), name })),
@@ -56,8 +56,8 @@ export function venueTermsOf(state: ReplicaState): VenueTerms {
             name: area.value.name,
             ticketNames: ticketsFor(areaId),
             agencies: quotas
-              .filter(({ held }) => held.some(own => own.areaId === areaId))
-              .map(own => own.agency),
+              .filter(({ held }) => held.some(area => area.areaId === areaId))
+              .map(quota => quota.agency),
           }
         : [],
     )
@@ -69,7 +69,7 @@ export function venueTermsOf(state: ReplicaState): VenueTerms {
       currency: inventory.event.value.currency,
       prices: [
         ...new Set(
-          [...inventory.ticketTypes.values()].flatMap(({ value }) => value.prices.map(own => own.priceMinor)),
+          [...inventory.ticketTypes.values()].flatMap(({ value }) => value.prices.map(price => price.priceMinor)),
         ),
       ],
     }

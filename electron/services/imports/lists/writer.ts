@@ -43,7 +43,7 @@ export async function openWriter(
 
   async function send(writes: readonly Write[], compare: readonly Compare[], end: End): Promise<void> {
     const rows = (what: 'made' | 'changed') =>
-      writes.reduce((all, own) => all + (own.rows?.[what] ?? 0), record[what])
+      writes.reduce((all, write) => all + (write.rows?.[what] ?? 0), record[what])
     const next = { ...record, ...end, made: rows('made'), changed: rows('changed') }
     const alone: Compare = {
       key: prefix,
@@ -57,9 +57,9 @@ export async function openWriter(
     )
     const done = await auditLog.administer({
       compare: [alone, ...asRead, ...compare],
-      success: [...writes.flatMap(own => own.ops), put(key, keyspace.listImport.encode(next))],
+      success: [...writes.flatMap(write => write.ops), put(key, keyspace.listImport.encode(next))],
       entry: { actor: by.username, subject: key, action, detail: { kind, count: writes.length } },
-      moreEntries: writes.flatMap(own => own.entries ?? []),
+      moreEntries: writes.flatMap(write => write.entries ?? []),
     })
     if (!done.succeeded) {
       const isAlone = (await connection.txn({ compare: [alone], success: [] })).succeeded
@@ -68,7 +68,7 @@ export async function openWriter(
     record = next
     revision = done.revision
     for (const { held } of writes) held.modRevision = revision
-    if (writes.some(own => own.isLarge)) await replica.reached(revision)
+    if (writes.some(write => write.isLarge)) await replica.reached(revision)
   }
 
   /** Sends what waits, once the transaction before it is through. If that has failed, nothing more is sent. */

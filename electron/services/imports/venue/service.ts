@@ -39,7 +39,7 @@ export function createShopImports(
     },
 
     async takeShopBack(by, { importId }) {
-      const { kv } = await findImport(connection, own => own.importId === importId)
+      const { kv } = await findImport(connection, record => record.importId === importId)
       const from = { kv: found(kv, 'import', importId) }
       const undo = async () => takeBack(openRun({ connection, auditLog, by }, from, signal))
       return { isBuiltOn: (await undo().catch(asRefusal)).length > 0 }

@@ -22,5 +22,5 @@ it('keeps the seller when somebody else takes more money later, but not after a 
   const then = (first: Order['payments']) =>
     asServed(state, { ...sale, payments: [...first, ...later.payments] })
   expect(then(sale.payments).sellerName).toBe('Aoife Sexton')
-  expect(then(sale.payments.map(own => ({ ...own, isDeposit: true }))).sellerName).toBe('Nora Keane')
+  expect(then(sale.payments.map(payment => ({ ...payment, isDeposit: true }))).sellerName).toBe('Nora Keane')
 })

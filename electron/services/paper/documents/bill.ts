@@ -71,21 +71,21 @@ export interface BillPaper {
 export function receiptPaper(order: Order, venue: PaperVenue, isMoved = false): BillPaper {
   const { text, stateWords, shortDate, timeOfDay } = wordingOf(venue)
   const deposit = stateOf(order).owes
-    ? order.payments.findLast(own => own.isDeposit && own.receipt)
+    ? order.payments.findLast(payment => payment.isDeposit && payment.receipt)
     : undefined
   const name = nameOn(order)
   const at = deposit?.at ?? order.settledAt ?? order.startedAt
   const when = (instant: string) => `${shortDate(instant)}, ${timeOfDay(instant)}`
   const exchanges = hasValidTickets(order) ? (order.exchanges ?? []) : []
   const changedAt = [...exchanges, ...order.refunds]
-    .map(own => own.at)
-    .filter(own => own > at)
+    .map(step => step.at)
+    .filter(time => time > at)
     .sort()
     .at(-1)
   const [isImported, till] = [order.terminalId === tillElsewhere, order.settledBy ?? order.terminalId]
   const bill = common(order, venue)
-  const givenUp = exchanges.flatMap(own =>
-    uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), venue),
+  const givenUp = exchanges.flatMap(exchange =>
+    uncountedItemsOf(order, exchange.from, text.givenInExchange(when(exchange.at)), venue),
   )
   const until = order.status === 'reserved' && !deposit && !order.invoice && order.reservedUntil
   return {
@@ -219,7 +219,7 @@ function itemsOf(order: Order, venue: PaperVenue): Item[] {
   const whole = [...kept].filter(
     line => !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates,
   )
-  for (const line of inListOrder(order.lines).filter(own => !whole.includes(own))) {
+  for (const line of inListOrder(order.lines).filter(line => !whole.includes(line))) {
     const { eventId, ticketType, priceType, priceMinor } = line
     const kind = [
       eventId,
@@ -264,7 +264,7 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: Pape
     const line = usualSeatOf(lines) ?? lines[0]
     if (!line.season) return []
     const days = lines
-      .map(own => own.eventStart)
+      .map(line => line.eventStart)
       .sort()
       .map(shortDate)
     const amount = formatMoney(ticketsMinor(lines), currency)
@@ -272,8 +272,8 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: Pape
       `${named(line.ticketName)}, ${named(line.season.priceName)}`,
       whereabouts([line], venue),
       days.length > daysNamed ? `${days[0]} – ${days.at(-1)}` : days.join(', '),
-      ...lines.flatMap(own =>
-        seatName(own) === seatName(line) ? [] : `${shortDate(own.eventStart)}: ${whereabouts([own], venue)}`,
+      ...lines.flatMap(other =>
+        seatName(other) === seatName(line) ? [] : `${shortDate(other.eventStart)}: ${whereabouts([other], venue)}`,
       ),
     ]
     return { quantity: 1, name: named(line.season.name), detail: detail.join(' · '), each: amount, amount }
@@ -285,8 +285,8 @@ const daysNamed = 8
 
 function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: PaperVenue): Item[] {
   const { text, methodWords, formatMoney, named } = wordingOf(venue)
-  const back = invoice ? [] : goods.filter(own => own.returnedIn)
-  const rows = [goods.filter(own => !back.includes(own)), back].flatMap(goodsRows)
+  const back = invoice ? [] : goods.filter(item => item.returnedIn)
+  const rows = [goods.filter(item => !back.includes(item)), back].flatMap(goodsRows)
   return rows.map(({ line, line: { kind, name, code, tax, priceMinor }, count, sumMinor }) => ({
     quantity: count,
     name: name ? named(name) : methodWords[kind === 'donation' ? kind : 'gift'],
@@ -333,7 +333,7 @@ function settlementOf(order: Order, venue: PaperVenue): Sum[] {
     ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
     ...visits.flatMap(visit => [
       ...visit
-        .filter(own => handedMinor(own) > 0)
+        .filter(payment => handedMinor(payment) > 0)
         .map(payment => ({
           name: payment.isDeposit ? text.deposit(paymentName(payment, venue)) : paymentName(payment, venue),
           amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
@@ -345,7 +345,7 @@ function settlementOf(order: Order, venue: PaperVenue): Sum[] {
         ? [refunded(method, stands === 'refund-due', amountMinor)]
         : [],
     ),
-    ...refunds.map(own => refunded(own.method, own.status === 'due', own.amountMinor, own.receipt)),
+    ...refunds.map(refund => refunded(refund.method, refund.status === 'due', refund.amountMinor, refund.receipt)),
     ...refunds.flatMap(({ roundingMinor = 0 }) => rounding(-roundingMinor)),
     ...(stateOf(order).owes ? [toPay] : []),
   ]
@@ -364,7 +364,7 @@ function paymentName({ method, cardLastFour, reference }: Payment, venue: PaperV
 /** Receipts of the money that was taken, each once. */
 function receiptNumbers({ payments, refunds, exchanges = [] }: Order): string {
   // An exchange for less changes the total, so its receipt heads the paper too.
-  const lowering = refunds.filter(own => exchanges.some(({ operationId }) => operationId === own.operationId))
+  const lowering = refunds.filter(refund => exchanges.some(({ operationId }) => operationId === refund.operationId))
   return [...new Set([...payments, ...lowering].flatMap(({ receipt }) => (receipt ? [receipt] : [])))].join(
     ', ',
   )

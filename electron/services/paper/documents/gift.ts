@@ -27,7 +27,7 @@ export function giftsOf(order: Order): number[] {
 
 /** The cards that were made for some of the order's refunds. Their positions count down from -1, by refund. */
 export const creditsOf = (order: Order, among = order.refunds): number[] =>
-  among.flatMap(own => (own.newGiftMinor ? [-1 - order.refunds.indexOf(own)] : []))
+  among.flatMap(refund => (refund.newGiftMinor ? [-1 - order.refunds.indexOf(refund)] : []))
 
 export const allGiftsOf = (order: Order): number[] => [...giftsOf(order), ...creditsOf(order)]
 

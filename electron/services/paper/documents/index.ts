@@ -108,7 +108,7 @@ export function documentsOf(options: {
         )),
     )
   const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper =>
-    seasonPaper(order, line, own => singleOf(order, own, paid), signer())
+    seasonPaper(order, line, ticket => singleOf(order, ticket, paid), signer())
   const papersOf = async (order: Order, places?: readonly Place[]) => {
     const [named, paid] = [await withName(order), paidPricesMinor(order)]
     return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(named, line, paid))

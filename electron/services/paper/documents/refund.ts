@@ -17,11 +17,11 @@ import { wordingOf } from './wording'
  */
 export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): BillPaper | undefined {
   const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
-  const given = order.refunds.filter(own => own.receipt).sort((one, other) => one.at.localeCompare(other.at))
-  const last = given.findLast(own => own.receipt === (receipt ?? own.receipt))
+  const given = order.refunds.filter(refund => refund.receipt).sort((one, other) => one.at.localeCompare(other.at))
+  const last = given.findLast(refund => refund.receipt === (receipt ?? refund.receipt))
   if (!last?.receipt) return undefined
   const steps = new Set<string | undefined>(
-    given.flatMap(own => (own.receipt === last.receipt ? own.operationId : [])),
+    given.flatMap(refund => (refund.receipt === last.receipt ? refund.operationId : [])),
   )
   const isOfSteps = ({ operationId }: Partial<Pick<Refund, 'operationId'>>) => steps.has(operationId)
   const refunds = order.refunds.filter(isOfSteps)
@@ -35,7 +35,7 @@ export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): 
       ...returned,
       status: 'sold',
       payments: [],
-      refunds: refunds.flatMap(own => (own.receipt === last.receipt ? { ...own, lines: [] } : [])),
+      refunds: refunds.flatMap(refund => (refund.receipt === last.receipt ? { ...refund, lines: [] } : [])),
     },
     venue,
   )
@@ -43,9 +43,9 @@ export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): 
   const when = (at: string) => `${shortDate(at)}, ${timeOfDay(at)}`
   const exchanged = (order.exchanges ?? [])
     .filter(isOfSteps)
-    .flatMap(own => [
-      ...uncountedItemsOf(order, own.from, text.givenInExchange(when(own.at)), venue),
-      ...uncountedItemsOf(order, takenIn(order, own), text.receivedInstead, venue),
+    .flatMap(exchange => [
+      ...uncountedItemsOf(order, exchange.from, text.givenInExchange(when(exchange.at)), venue),
+      ...uncountedItemsOf(order, takenIn(order, exchange), text.receivedInstead, venue),
     ])
   const money = (minor: number) => formatMoney(minor, order.currency)
   const listedMinor = sum([...lines, ...(returned.goods ?? [])].map(({ priceMinor }) => priceMinor))
@@ -53,7 +53,7 @@ export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): 
   const paysFeesBack = flows.some(({ kind, worth }) => kind === 'refund' && worth.feeMinor < 0)
   const fees = paysFeesBack ? feesByName(feesOf({ lines, fees: order.fees })) : []
   // A card's part is confirmed later, and has a receipt of its own. The step's first receipt names the tax.
-  const elsewhereMinor = amountOf(refunds.filter(own => own.receipt !== last.receipt))
+  const elsewhereMinor = amountOf(refunds.filter(refund => refund.receipt !== last.receipt))
   const due = refunds.filter(({ status }) => status === 'due')
   const isFirst = given.find(isOfSteps)?.receipt === last.receipt
   const taxes = new Map<string, number>()
@@ -67,7 +67,7 @@ export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): 
   const deductions = [
     { name: text.notRefunded, minor: listedMinor + amountOf(fees) - backMinor },
     { name: text.onOtherReceipt, minor: elsewhereMinor - amountOf(due) },
-    ...due.map(own => ({ name: text.stillDue(methodWords[own.method]), minor: own.amountMinor })),
+    ...due.map(refund => ({ name: text.stillDue(methodWords[refund.method]), minor: refund.amountMinor })),
   ]
   const name = nameOn(order)
   const isDonated = last.method === 'donation'

@@ -28,18 +28,18 @@ export function seasonPaper(
     return { ...paper, byline: [named(season.name), paper.byline].filter(Boolean).join(' · ') }
   const text = catalogues[paper.venue.language].seasonsText.card
   const paid = paidPricesMinor(order)
-  const days = [lines[0], lines.at(-1)].map(own => shortDate(own?.eventStart ?? line.eventStart)).join(' – ')
-  const odd = lines.filter(own => seatName(own) !== seatName(usual))
+  const days = [lines[0], lines.at(-1)].map(ticket => shortDate(ticket?.eventStart ?? line.eventStart)).join(' – ')
+  const odd = lines.filter(line => seatName(line) !== seatName(usual))
   return {
     ...paper,
     eventName: named(season.name),
     byline: [text.title, nameOn(order), paper.location].filter(Boolean).join(' · '),
-    dates: lines.map(own =>
+    dates: lines.map(line =>
       [
-        `${shortDate(own.eventStart)}, ${timeOfDay(own.eventStart)}`,
-        ...(odd.includes(own) ? [whereabouts([own], paper.venue)] : []),
-        named(own.eventName),
-        ...[paperOf(own).location].filter(location => location && location !== paper.location),
+        `${shortDate(line.eventStart)}, ${timeOfDay(line.eventStart)}`,
+        ...(odd.includes(line) ? [whereabouts([line], paper.venue)] : []),
+        named(line.eventName),
+        ...[paperOf(line).location].filter(location => location && location !== paper.location),
       ].join(' · '),
     ),
     date: days,
@@ -48,7 +48,7 @@ export function seasonPaper(
     doors: undefined,
     priceName: named(season.priceName),
     price: formatMoney(
-      sum(lines.map(own => paid[order.lines.indexOf(own)] ?? own.priceMinor)),
+      sum(lines.map(line => paid[order.lines.indexOf(line)] ?? line.priceMinor)),
       order.currency,
     ),
     issue: season.card,

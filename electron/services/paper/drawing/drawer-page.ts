@@ -51,9 +51,9 @@ export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedPaper): void {
   let pen = beginPage(nextPage(), paper, page)
   const top = drawHead(pen, paper)
   const layout =
-    layouts.find(own => paper.keepsSize || place(pen, paper, top, own).at(-1)?.page === 1) ?? layouts[2]
+    layouts.find(layout => paper.keepsSize || place(pen, paper, top, layout).at(-1)?.page === 1) ?? layouts[2]
   const placed = place(pen, paper, top, layout)
-  const lowest = Math.max(top, ...placed.flatMap(own => (own.page === 1 ? own.y + lead : [])))
+  const lowest = Math.max(top, ...placed.flatMap(item => (item.page === 1 ? item.y + lead : [])))
   for (const [n, signer] of paper.signers.entries()) {
     pen.rule(left + n * (column + gap), lowest + 48, column, ink.strong)
     pen.line(signer, left + n * (column + gap), lowest + 60, column, small)

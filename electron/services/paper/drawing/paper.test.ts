@@ -267,7 +267,7 @@ describe('a receipt', () => {
     expect(sumsOf(refunds)).toEqual([{ name: 'On another receipt', amount: '−€48.00' }])
     expect(
       sumsOf(
-        refunds.map(own => (own.method === 'card' ? { ...own, status: 'due', receipt: undefined } : own)),
+        refunds.map(refund => (refund.method === 'card' ? { ...refund, status: 'due', receipt: undefined } : refund)),
       ),
     ).toEqual([{ name: 'Refund still due, card', amount: '−€48.00' }])
   })

@@ -52,7 +52,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
 
   const withFound: Relocations['withFound'] = async (from, work) => {
     if (from.terminalId === here && (baskets.get(from.basketId) || baskets.isSpent(from.basketId)))
-      return baskets.withBasket(from.basketId, own => work(own, own))
+      return baskets.withBasket(from.basketId, basket => work(basket, basket))
     const key = keyspace.basket.key(from.terminalId, from.basketId)
     const kv = await connection.get(key)
     if (kv) return work({ key, stored: keyspace.basket.edit(kv), modRevision: kv.modRevision }, undefined)
@@ -62,7 +62,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
   /** Carries the relocation out. @throws Refusal if nothing was moved and no copy of the relocation can still succeed. */
   const carryOut = async (
     found: Found,
-    own: OpenBasket | undefined,
+    openBasket: OpenBasket | undefined,
     newBasketId: string,
     to: Destination,
   ) => {
@@ -98,9 +98,9 @@ export function createRelocations(options: RelocationOptions): Relocations {
       if (!succeeded) {
         leases.revoke(leaseId)
         const [fromKv] = results.map(result => (result.op === 'get' ? result.kvs[0] : undefined))
-        throw refusalOf(found, own, fromKv)
+        throw refusalOf(found, openBasket, fromKv)
       }
-      if (own) baskets.movedAway(own, newBasketId, detail)
+      if (openBasket) baskets.movedAway(openBasket, newBasketId, detail)
       const basket: OpenBasket = {
         key: keyspace.basket.key(here, newBasketId),
         stored,
@@ -113,15 +113,15 @@ export function createRelocations(options: RelocationOptions): Relocations {
       return basket
     } catch (error) {
       if (isUnanswered(error)) {
-        if (own) own.outcomeUnknown = true
+        if (openBasket) openBasket.outcomeUnknown = true
         // The relocation certainly failed, so nothing will ever use the new lease.
       } else if (error instanceof ClusterFailure) leases.revoke(leaseId)
       throw error
     }
   }
 
-  const refusalOf = (found: Found, own: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
-    if (own) return baskets.adopt(own, now)
+  const refusalOf = (found: Found, openBasket: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
+    if (openBasket) return baskets.adopt(openBasket, now)
     return takenBy(found.key) ?? new Refusal('BASKET_CHANGED', {})
   }
 
@@ -141,7 +141,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
         const already = baskets.get(newBasketId)
         if (already) return already
         baskets.refuseSpent(newBasketId)
-        return withFound(from, (found, own) => carryOut(found, own, newBasketId, decide(found.stored)))
+        return withFound(from, (found, openBasket) => carryOut(found, openBasket, newBasketId, decide(found.stored)))
       }),
   }
 }

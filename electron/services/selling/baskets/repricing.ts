@@ -92,7 +92,7 @@ const sum = (lines: readonly TicketLine[]) => lines.reduce((total, { priceMinor 
 /** A season ticket gets the price as a whole, and shares it among its dates as before. */
 function shareOf(all: readonly TicketLine[], line: TicketLine, priceMinor: number): number {
   const dates = seasonTicketOf(all, line)
-  const weights = dates.map(own => own.repriced?.listedMinor ?? own.priceMinor)
+  const weights = dates.map(date => date.repriced?.listedMinor ?? date.priceMinor)
   return dates.length > 0 ? (sharesOf(priceMinor, weights)[dates.indexOf(line)] ?? 0) : priceMinor
 }
 

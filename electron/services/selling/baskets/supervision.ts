@@ -39,7 +39,7 @@ export function createSupervision(options: SupervisionOptions): Supervision {
   return {
     free: (supervisor, { places, ...name }) =>
       auditLog.inTurn(() =>
-        relocations.withFound(name, async (found, own) => {
+        relocations.withFound(name, async (found, openBasket) => {
           const asked = places && new Set(places.map(claimKey))
           const freed = found.stored.lines.filter(line => !asked || asked.has(claimKey(line)))
           if (freed.length === 0) return
@@ -66,12 +66,12 @@ export function createSupervision(options: SupervisionOptions): Supervision {
             })
             if (!succeeded) {
               const [now] = results.map(result => (result.op === 'get' ? result.kvs[0] : undefined))
-              throw own ? baskets.adopt(own, now) : new Refusal('BASKET_CHANGED', {})
+              throw openBasket ? baskets.adopt(openBasket, now) : new Refusal('BASKET_CHANGED', {})
             }
-            if (own && whole) baskets.ended(own, 'released')
-            else if (own) baskets.changed(own, kept, revision)
+            if (openBasket && whole) baskets.ended(openBasket, 'released')
+            else if (openBasket) baskets.changed(openBasket, kept, revision)
           } catch (error) {
-            if (own && isUnanswered(error)) own.outcomeUnknown = true
+            if (openBasket && isUnanswered(error)) openBasket.outcomeUnknown = true
             throw error
           }
         }),

@@ -11,7 +11,7 @@ export function holderSpelled(state: ReplicaState, { kind, holder }: Pick<BlockW
       [...claims.blocks.values()].filter(why => why.kind === kind),
     ),
   )
-  const listed = [...keptOf(state, keyspace.agencyList).values()].map(own => own.agency)
+  const listed = [...keptOf(state, keyspace.agencyList).values()].map(list => list.agency)
   const names = new Set([...listed, ...held.flatMap(why => why.holder ?? [])])
   return names.has(holder) ? holder : ([...names].find(name => joined(name) === joined(holder)) ?? holder)
 }

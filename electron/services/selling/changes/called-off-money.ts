@@ -42,14 +42,14 @@ export const rebookingPlan =
   (by: Seller, { lostIn, newOrderId, insteadOf, code, costsMinor }: Rebooking): PlanStep =>
   (order, numbers) => {
     const { rebooked = [] } = order
-    const refunds = order.refunds.filter(own => own.operationId === lostIn)
+    const refunds = order.refunds.filter(refund => refund.operationId === lostIn)
     if (
       !canPayAgain(order, refunds) ||
-      rebooked.findLast(own => own.lostIn === lostIn)?.orderId !== insteadOf
+      rebooked.findLast(rebooking => rebooking.lostIn === lostIn)?.orderId !== insteadOf
     )
       throw new Refusal('EDITED_MEANWHILE', { what: order.number })
     const entry = { operationId: numbers.operationId, lostIn, orderId: newOrderId }
-    const due = refunds.filter(own => own.status === 'due')
+    const due = refunds.filter(refund => refund.status === 'due')
     return ontoNewCard(by, { ...order, rebooked: [...rebooked, entry] }, numbers, {
       code,
       due,
@@ -70,10 +70,10 @@ export const paidByBankPlan =
     const due = requireSome(
       order,
       dueCalledOff(order).filter(
-        own => lostIn.includes(own.operationId) && !['cash', 'agency'].includes(own.method),
+        refund => lostIn.includes(refund.operationId) && !['cash', 'agency'].includes(refund.method),
       ),
     )
-    const paid = paying(order, due, own => asPaid(own, by, numbers, { method: 'transfer', reference }))
+    const paid = paying(order, due, refund => asPaid(refund, by, numbers, { method: 'transfer', reference }))
     return { ...paid, isUnattended: true }
   }
 
@@ -83,9 +83,9 @@ export const paidByAgencyPlan =
   (order, numbers) => {
     const due = requireSome(
       order,
-      dueFromAgency(order).filter(own => lostIn.includes(own.operationId)),
+      dueFromAgency(order).filter(refund => lostIn.includes(refund.operationId)),
     )
-    return { ...paying(order, due, own => asPaid(own, by, numbers)), isUnattended: true }
+    return { ...paying(order, due, refund => asPaid(refund, by, numbers)), isUnattended: true }
   }
 
 export interface ShopRefund {
@@ -98,9 +98,9 @@ export interface ShopRefund {
 export const paidByShopPlan =
   (by: Seller, { shop, refundId, reference }: ShopRefund): PlanStep =>
   (order, numbers) => {
-    const due = dueFromShops(order).find(own => own.shop === shop && own.refund.refundId === refundId)
+    const due = dueFromShops(order).find(candidate => candidate.shop === shop && candidate.refund.refundId === refundId)
     if (!due) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
-    const paid = paying(order, [due.refund], own => ({ ...asPaid(own, by, numbers), reference }))
+    const paid = paying(order, [due.refund], refund => ({ ...asPaid(refund, by, numbers), reference }))
     return { ...paid, isUnattended: true }
   }
 
@@ -110,7 +110,7 @@ function requireSome({ number }: Order, due: Refund[]): Refund[] {
 }
 
 const paying = (order: Order, due: readonly Refund[], pay: (refund: Refund) => Refund): StepPlan => ({
-  order: { ...order, refunds: order.refunds.map(own => (due.includes(own) ? pay(own) : own)) },
+  order: { ...order, refunds: order.refunds.map(refund => (due.includes(refund) ? pay(refund) : refund)) },
   action: 'paid-back',
   detail: { amountMinor: amountOf(due), currency: order.currency },
 })
@@ -141,9 +141,9 @@ function ontoNewCard(
     ],
     refused: () => new Refusal('CODE_TAKEN', { code }),
   }
-  const paid = paying(order, due, own => ({
-    ...asPaid(own, by, numbers, { method: 'gift', code }),
-    ...(own === due[0] && newGiftMinor > 0 && { newGiftMinor }),
+  const paid = paying(order, due, refund => ({
+    ...asPaid(refund, by, numbers, { method: 'gift', code }),
+    ...(refund === due[0] && newGiftMinor > 0 && { newGiftMinor }),
   }))
   return { ...paid, others: due.length > 0 ? [card] : [] }
 }

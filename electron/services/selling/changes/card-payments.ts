@@ -98,7 +98,7 @@ export function settlePaymentPlan(
   return async (order, numbers) => {
     const card = requireOpen(order, word.paymentId)
     const settled: Payment = { ...card, ...printed }
-    const withCard = (after: Payment) => order.payments.map(own => (own === card ? after : own))
+    const withCard = (after: Payment) => order.payments.map(payment => (payment === card ? after : payment))
     if (order.status !== 'paying') {
       const isCharged = outcome !== 'not-charged'
       const { amountMinor } = card
@@ -116,9 +116,9 @@ export function settlePaymentPlan(
       return paidOr('card-charged', waitingOrSold(order, paid, { terminalId, numbers }), { lastWord })
     }
     const payments = withCard({ ...settled, status: outcome === 'refund-due' ? outcome : 'declined' }).map(
-      (own): Payment => {
-        if (own.status === 'pending') return { ...own, status: 'declined' }
-        return own.status === 'captured' && !own.isDeposit ? { ...own, status: 'refund-due' } : own
+      (payment): Payment => {
+        if (payment.status === 'pending') return { ...payment, status: 'declined' }
+        return payment.status === 'captured' && !payment.isDeposit ? { ...payment, status: 'refund-due' } : payment
       },
     )
     const isDue = payments.some(({ status }) => status === 'refund-due')
@@ -160,9 +160,9 @@ export function payInsteadPlan(
       status: 'pending',
       askedAt: terminalId,
       at: numbers.at,
-    }).map(own => (card.isDeposit ? { ...own, isDeposit: true } : own))
-    const all = paid.payments.flatMap((own): Payment[] =>
-      own === card ? [{ ...card, status: 'declined' }, ...instead] : [own],
+    }).map(payment => (card.isDeposit ? { ...payment, isDeposit: true } : payment))
+    const all = paid.payments.flatMap((payment): Payment[] =>
+      payment === card ? [{ ...card, status: 'declined' }, ...instead] : [payment],
     )
     const after = waitingOrSold(order, all, { terminalId, numbers })
     return {
@@ -174,16 +174,16 @@ export function payInsteadPlan(
 
 /** Change that the cashier still holds counts as handed over for the new cash, which then carries all the change. */
 function withChangeUsed(payments: readonly Payment[], tenders: readonly Tender[]) {
-  const cash = tenders.findLast(own => own.method === 'cash')
+  const cash = tenders.findLast(tender => tender.method === 'cash')
   if (!cash) return { payments, tenders }
   const inHand = payments.filter(({ method, status }) => method === 'cash' && status === 'pending')
   const tenderedMinor = inHand.reduce(
-    (sum, own) => sum + handedMinor(own) - movedMinor(own),
+    (sum, payment) => sum + handedMinor(payment) - movedMinor(payment),
     cash.tenderedMinor,
   )
   return {
-    payments: payments.map(own => (inHand.includes(own) ? { ...own, tenderedMinor: own.amountMinor } : own)),
-    tenders: tenders.map(own => (own === cash ? { ...cash, tenderedMinor } : own)),
+    payments: payments.map(payment => (inHand.includes(payment) ? { ...payment, tenderedMinor: payment.amountMinor } : payment)),
+    tenders: tenders.map(tender => (tender === cash ? { ...cash, tenderedMinor } : tender)),
   }
 }
 

@@ -82,18 +82,18 @@ function lessDonations({ goods = [], ...order }: Order): Order {
 function withPriceTypes(state: ReplicaState, lines: readonly TicketLine[], priceType: string): TicketLine[] {
   const packages = [...keptOf(state, keyspace.package).values()]
   const alone = (line: TicketLine) => {
-    const price = pricesOf(state, line).find(own => own.priceType === priceType && isPaidByOne(own))
+    const price = pricesOf(state, line).find(price => price.priceType === priceType && isPaidByOne(price))
     return price ? atPrice(line, price) : { ...line, priceMinor: line.season?.singleMinor ?? 0 }
   }
   const ofSeasons = seasonTicketsIn(lines).flatMap(dates => {
-    const price = pricesFor(dates, packages).find(own => own.priceType === priceType)
+    const price = pricesFor(dates, packages).find(price => price.priceType === priceType)
     if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: priceType })
     return atPackagePrice(dates, price, alone)
   })
   const singles = withPartyShares(
     lines.filter(line => !line.season).map(line => withPriceType(state, line, priceType)),
   )
-  return lines.flatMap(line => [...singles, ...ofSeasons].find(own => isSamePlace(own, line)) ?? [])
+  return lines.flatMap(line => [...singles, ...ofSeasons].find(candidate => isSamePlace(candidate, line)) ?? [])
 }
 
 const pricesOf = (state: ReplicaState, { eventId, ticketType }: TicketLine) =>
@@ -102,7 +102,7 @@ const pricesOf = (state: ReplicaState, { eventId, ticketType }: TicketLine) =>
 /** @throws Refusal `NOT_FOUND` if the ticket's type has no such price */
 function withPriceType(state: ReplicaState, line: TicketLine, priceType: string): TicketLine {
   const prices = pricesOf(state, line)
-  const price = prices.find(own => own.priceType === priceType)
+  const price = prices.find(price => price.priceType === priceType)
   if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: priceType })
   return { ...atPrice(line, price), ...(isComp({ priceType, prices }, freeToAll(state)) && { isComp: true }) }
 }

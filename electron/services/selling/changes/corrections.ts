@@ -31,7 +31,7 @@ export function correctPaymentPlan(
     const before = { operationId, method: payment.method, roundingMinor, shift: payment.shift }
     const after = { ...kept, method, corrected: [...(payment.corrected ?? []), before] }
     const due = dueFor(order, payment)
-    const refunds = order.refunds.map(own => (due.includes(own) ? { ...own, method } : own))
+    const refunds = order.refunds.map(refund => (due.includes(refund) ? { ...refund, method } : refund))
     return {
       // Somebody else may have corrected it a moment ago. Then its rounding must stay.
       order: method === payment.method ? order : withPayment({ ...order, refunds }, payment, after),

@@ -26,7 +26,7 @@ export function depositPlan(
     if (amountOf(payments) >= restMinor(order))
       throw new Refusal('DEPOSIT_TOO_HIGH', { restMinor: restMinor(order), currency })
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
-    const asked = paymentsOf(payments, operationId, money).map(own => ({ ...own, isDeposit: true }))
+    const asked = paymentsOf(payments, operationId, money).map(payment => ({ ...payment, isDeposit: true }))
     const after = waitingOrSold(order, [...order.payments, ...asked], { terminalId, numbers })
     return { ...paidOr('payment-begun', after), others: await giftsSpent(connection, payments, currency) }
   }

@@ -28,7 +28,7 @@ export async function giftMoves(
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
       // A cancelled card may be in a stranger's hands, so it gets back only what it has paid.
-      const isStrangers = balanceMinor === 0 && moved.some(own => own.code === code && own.isOtherCard)
+      const isStrangers = balanceMinor === 0 && moved.some(movement => movement.code === code && movement.isOtherCard)
       const isUnusable =
         gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
       if (!kv || !gift || gift.currency !== currency || isUnusable || balanceMinor + byMinor < 0)
@@ -43,7 +43,7 @@ export async function giftMoves(
       const after = {
         ...gift,
         ...(byMinor > 0 &&
-          (hasEnded(gift, Date.now()) || moved.some(own => own.code === code && own.isRefund)) && {
+          (hasEnded(gift, Date.now()) || moved.some(movement => movement.code === code && movement.isRefund)) && {
             until: undefined,
           }),
         balanceMinor: balanceMinor + byMinor,

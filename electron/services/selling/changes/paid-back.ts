@@ -47,7 +47,7 @@ export function paidBackPlan(
       others: await creditOf(
         connection,
         order,
-        to ? diverted.map(own => ({ to, amountMinor: own.amountMinor })) : [],
+        to ? diverted.map(refund => ({ to, amountMinor: refund.amountMinor })) : [],
       ),
     }
   }

@@ -189,7 +189,7 @@ export function creditOf(
             code: to.code,
             byMinor: amountMinor,
             isRefund,
-            isOtherCard: payments.every(own => own.reference !== to.code),
+            isOtherCard: payments.every(payment => payment.reference !== to.code),
           },
         ]
       : [],

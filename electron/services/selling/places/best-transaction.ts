@@ -37,7 +37,7 @@ export function oneOf(
   },
 ): OneOf {
   const { compare, reads, write, mine = [] } = step
-  const isNotMine = (place: NeededFree) => !mine.some(own => isSamePlace(own, place))
+  const isNotMine = (place: NeededFree) => !mine.some(candidate => isSamePlace(candidate, place))
   const sets = step.alternatives.map(lines => lines.filter(isNotMine).flatMap(step.needs).filter(isNotMine))
   const [first = [], ...others] = sets
   const room = maxOps - compare.length
@@ -178,5 +178,5 @@ function arranged(
 ): TicketLine[] {
   if (without(instead, lines).length > 0 || without(lines, instead).length > 0)
     return [...without(before, instead), ...lines]
-  return before.map(line => lines.find(own => isSamePlace(own, line)) ?? line)
+  return before.map(line => lines.find(candidate => isSamePlace(candidate, line)) ?? line)
 }

@@ -76,11 +76,11 @@ export function holdExpired(
 export function requireNotLent(
   state: ReplicaState,
   lines: readonly TicketLine[],
-  own: readonly Place[] = [],
+  ownPlaces: readonly Place[] = [],
 ): void {
   if (state.lent.size === 0) return
   const taken = lines
-    .filter(line => !own.some(place => isSamePlace(place, line)))
+    .filter(line => !ownPlaces.some(place => isSamePlace(place, line)))
     .flatMap((line): NeededFree[] => [line, ...rivalsOf(state, line)])
     .filter(place => state.lent.has(claimKey(place)))
     .map(({ eventId, areaId, slot, placeLabel, ends }): TakenPlace => {

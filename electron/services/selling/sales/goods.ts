@@ -37,6 +37,6 @@ function requireFewAndDistinct(codes: readonly string[]): void {
   if (codes.length > goodsLimits.gifts)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.giftsOfOrder(), limit: goodsLimits.gifts })
   const meant = codes.map(joined)
-  const code = codes.find((own, n) => meant.indexOf(joined(own)) < n)
+  const code = codes.find((code, n) => meant.indexOf(joined(code)) < n)
   if (code !== undefined) throw new Refusal('CODE_TAKEN', { code })
 }

@@ -16,7 +16,7 @@ function withPartyCodesKept(
     const heir =
       first.isCodeShared &&
       isGoing(first) &&
-      all.find(own => isOfParty(own, first) && !isGoing(own) && !own.isCancelled && !own.isSplitOff)
+      all.find(ticket => isOfParty(ticket, first) && !isGoing(ticket) && !ticket.isCancelled && !ticket.isSplitOff)
     if (!heir) continue
     all[all.indexOf(heir)] = { ...heir, code: first.code, isCodeShared: true, partyCode: undefined }
     all[n] = { ...first, code: undefined, isCodeShared: undefined }
@@ -32,14 +32,14 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   newOrderId: string,
 ): { stays: Order; goes: Goes & Pick<Order, 'elsewhere'>; reindexed: Op[] } {
   if (!elsewhere) return { stays, goes, reindexed: [] }
-  const isGoing = (own: OldTicket) => !own.isCancelled && goes.lines.some(line => isSamePlace(line, own))
+  const isGoing = (ticket: OldTicket) => !ticket.isCancelled && goes.lines.some(line => isSamePlace(line, ticket))
   const all = withPartyCodesKept(elsewhere.tickets, isGoing)
   const going = all.filter(isGoing)
   // The old order goes on listing them, so that a later file does not bring them again.
-  const tickets = all.map(own => (going.includes(own) ? { ...own, code: undefined, isSplitOff: true } : own))
+  const tickets = all.map(ticket => (going.includes(ticket) ? { ...ticket, code: undefined, isSplitOff: true } : ticket))
   const prefixesOf = (those: typeof tickets) =>
     new Set(
-      [elsewhere.number, ...those.map(own => own.code)].flatMap(text => (text ? oldCodePrefix(text) : [])),
+      [elsewhere.number, ...those.map(ticket => ticket.code)].flatMap(text => (text ? oldCodePrefix(text) : [])),
     )
   const [prefixes, left] = [prefixesOf(going), prefixesOf(tickets)]
   return {

@@ -32,7 +32,7 @@ async function hold(till: TestTerminal, wanted: Wanted[]) {
   const released: Released[] = []
   await till.caughtUp()
   const held = await till.selling
-    .hold(till.seller, { ...newSale(), wanted }, own => released.push(own))
+    .hold(till.seller, { ...newSale(), wanted }, basket => released.push(basket))
     .then(({ stored }) => stored.lines.length)
     .catch((error: unknown) => (isRefusal(error) ? error.code : Promise.reject(error)))
   return { held, released: released.map(({ name }) => name) }
@@ -53,7 +53,7 @@ it('keeps a seat for who reserved it until its time is over, and then until some
   // Other seats are free, so the reservation stays.
   expect(await hold(south, best(2))).toEqual({ held: 2, released: [] })
   const released: Released[] = []
-  await south.selling.hold(south.seller, { ...newSale(), wanted: seats(3) }, own => released.push(own))
+  await south.selling.hold(south.seller, { ...newSale(), wanted: seats(3) }, basket => released.push(basket))
   expect(released).toMatchObject([{ name: 'Brennan', until }])
 })
 

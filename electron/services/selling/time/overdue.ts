@@ -110,7 +110,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
       if (taken.length === 0 || taken.some(({ state }) => state !== 'reservation')) return []
       const overdue = await noShows()
       const owners = taken.map(place =>
-        overdue.find(({ lines }) => lines.some(own => isSamePlace(own, place))),
+        overdue.find(({ lines }) => lines.some(line => isSamePlace(line, place))),
       )
       return owners.includes(undefined) ? [] : [...new Set(owners.flatMap(owner => owner ?? []))]
     }

@@ -16,39 +16,39 @@ function median(values: readonly number[]): number {
 export function yearsResult(all: readonly Measured[]) {
   return all.map(({ orders, starts }) => {
     const usual = (figure: (start: Start) => number | undefined) =>
-      Math.round(median(starts.flatMap(own => figure(own) ?? [])))
+      Math.round(median(starts.flatMap(start => figure(start) ?? [])))
     const ratio = (figure: (start: Start) => number) =>
       Number(
-        median(starts.map((own, round) => figure(own) / figure(all[0]?.starts[round] ?? own))).toFixed(2),
+        median(starts.map((start, round) => figure(start) / figure(all[0]?.starts[round] ?? start))).toFixed(2),
       )
     const whole = (start: Start) => start.etcdMs + start.tillMs
     return {
       orders,
       startMs: usual(whole),
       startRatio: ratio(whole),
-      tillMs: usual(own => own.tillMs),
-      tillRatio: ratio(own => own.tillMs),
-      tillMb: usual(own => own.tillMb),
-      tillMbRatio: ratio(own => own.tillMb),
-      nodeMb: usual(own => own.nodeMb),
+      tillMs: usual(start => start.tillMs),
+      tillRatio: ratio(start => start.tillMs),
+      tillMb: usual(start => start.tillMb),
+      tillMbRatio: ratio(start => start.tillMb),
+      nodeMb: usual(start => start.nodeMb),
       ...(orders > 0 && {
-        byNumberMs: usual(own => own.byNumberMs),
-        byNameMs: usual(own => own.byNameMs),
-        byScanMs: usual(own => own.byScanMs),
+        byNumberMs: usual(start => start.byNumberMs),
+        byNameMs: usual(start => start.byNameMs),
+        byScanMs: usual(start => start.byScanMs),
       }),
     }
   })
 }
 
 export const yearsInWords = (venues: ReturnType<typeof yearsResult>): string[] =>
-  venues.map(own =>
+  venues.map(venue =>
     [
-      `${own.orders} past orders: ${own.startMs} ms to the first sale (${own.startRatio} times),`,
-      `${own.tillMs} of them after etcd answered (${own.tillRatio} times).`,
-      `The till holds ${own.tillMb} MB (${own.tillMbRatio} times), and a node ${own.nodeMb} MB.`,
-      ...(own.orders > 0
+      `${venue.orders} past orders: ${venue.startMs} ms to the first sale (${venue.startRatio} times),`,
+      `${venue.tillMs} of them after etcd answered (${venue.tillRatio} times).`,
+      `The till holds ${venue.tillMb} MB (${venue.tillMbRatio} times), and a node ${venue.nodeMb} MB.`,
+      ...(venue.orders > 0
         ? [
-            `The first order opens in ${own.byNumberMs} ms by number, ${own.byNameMs} by name, and ${own.byScanMs} by scan.`,
+            `The first order opens in ${venue.byNumberMs} ms by number, ${venue.byNameMs} by name, and ${venue.byScanMs} by scan.`,
           ]
         : []),
     ].join(' '),

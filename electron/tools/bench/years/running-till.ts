@@ -40,7 +40,7 @@ export async function withTill<T>(
 export async function openCounter(terminal: TerminalClient, nth = 0) {
   const list = await told(terminal.events.feed({}))
   const events = list.kind === 'snapshot' ? list.value.events : []
-  const onSale = events.filter(own => saleStateOf(own, Date.now()) === 'on-sale' && own.left > 0)
+  const onSale = events.filter(event => saleStateOf(event, Date.now()) === 'on-sale' && event.left > 0)
   const { eventId = '' } = onSale[nth % onSale.length] ?? {}
   if (!eventId) throw new Error(`None of ${events.length} events is on sale`)
   const venue = await told(terminal.events.inventory({ eventId }))

@@ -21,7 +21,7 @@ function cashIn(order: Value): number {
   const { payments = [], refunds = [] } = (order ?? {}) as Partial<Record<'payments' | 'refunds', Money[]>>
   const sum = (all: Money[]) =>
     all.reduce(
-      (total, own) => total + (own.method === 'cash' ? own.amountMinor + (own.roundingMinor ?? 0) : 0),
+      (total, payment) => total + (payment.method === 'cash' ? payment.amountMinor + (payment.roundingMinor ?? 0) : 0),
       0,
     )
   const taken = payments.filter(({ status }) => status === 'captured' || status === 'refund-due')
@@ -48,7 +48,7 @@ export class Cash {
       ...written('order').flatMap(key => this.#sold(key, record, before, after)),
       ...written('movement').flatMap(key => this.#moved(key, before, after)),
       ...written('closing').flatMap(key => this.#closing(key, after.get(key)?.value)),
-    ].map(own => ({ ...own, revision }))
+    ].map(violation => ({ ...violation, revision }))
   }
 
   /** Every till that was told of a Z report was told of the one that is stored. */

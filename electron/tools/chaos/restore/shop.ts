@@ -19,9 +19,9 @@ export function openShop(key: Key, tills: readonly Till[], world: World, random:
   let isOpen = true
 
   /** @returns undefined without an answer */
-  async function send(own: Key, ...call: Parameters<ReturnType<typeof programAt>>) {
+  async function send(key: Key, ...call: Parameters<ReturnType<typeof programAt>>) {
     const apis = tills.flatMap(till => till.api() ?? [])
-    return apis.length === 0 ? undefined : programAt(random.pick(apis), own)(...call).catch(() => undefined)
+    return apis.length === 0 ? undefined : programAt(random.pick(apis), key)(...call).catch(() => undefined)
   }
 
   function newCall() {

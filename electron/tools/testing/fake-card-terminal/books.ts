@@ -41,7 +41,7 @@ export function createBooks() {
         .slice(1)
         .map(({ kind, amountMinor }) => `${kind} ${amountMinor}`),
     mayReverse: (number: number) =>
-      today().some(own => own.kind === 'payment' && own.number === number) &&
+      today().some(transaction => transaction.kind === 'payment' && transaction.number === number) &&
       !today().some(({ of }) => of === number),
     closeDay: () =>
       add({ kind: 'end-of-day', result: '00', amountMinor: Math.abs(netOf(today())), count: today().length }),

@@ -29,9 +29,9 @@ export function AccountScreen({ customer }: { customer: GuestProfile }) {
       <Choices
         label={say.title}
         value={part}
-        options={parts.map(own => [
-          own,
-          own === 'notifications' && unread > 0 ? `${say.parts[own]} (${unread})` : say.parts[own],
+        options={parts.map(part => [
+          part,
+          part === 'notifications' && unread > 0 ? `${say.parts[part]} (${unread})` : say.parts[part],
         ])}
         onValue={setPart}
         className="flex-wrap"

@@ -57,7 +57,7 @@ export function Profile({ customer }: { customer: GuestProfile }) {
         <Choices
           label={say.language}
           value={language}
-          options={languages.map(own => [own, languageNames[own]])}
+          options={languages.map(language => [language, languageNames[language]])}
           onValue={setLanguage}
         />
         <p role="status" className="font-semibold text-ok empty:sr-only">

@@ -83,7 +83,7 @@ const inShort = (lines: readonly GuestTicket[]) =>
 
 function Ticket(props: { line: GuestTicket; types: readonly TicketType[]; currency: string }) {
   const { line, types, currency } = props
-  const type = types.find(own => own.eventId === line.eventId && own.type === line.ticketType)
+  const type = types.find(type => type.eventId === line.eventId && type.type === line.ticketType)
   const prices = line.party || line.fromCount ? [] : (type?.prices.filter(isForOne) ?? [])
   const kind = line.seatKind && catalogue.counterText.seatKind[line.seatKind]
   const priced = (name: string, minor: number) => `${money(minor, currency)} ${named(name)}`

@@ -58,13 +58,13 @@ export function withMore(lines: Lines, type: Type, price: Price, isPicked: boole
 
 /** Without this ticket, and without those whose price needs it. */
 export function without(lines: Lines, ticket: Seat | undefined): Wanted[] {
-  const line = ticket && lines.find(own => isAt(own, ticket))
+  const line = ticket && lines.find(line => isAt(line, ticket))
   if (!line) return kept(lines)
   const { party = 1, fromCount = 0 } = line
   const alike = lines.filter(other => isAlike(line, other))
   const first = alike.indexOf(line) - (alike.indexOf(line) % party)
   const gone = alike.length <= fromCount ? alike : alike.slice(first, first + party)
-  return kept(lines.filter(own => !gone.includes(own)))
+  return kept(lines.filter(line => !gone.includes(line)))
 }
 
 /** With this seat if the basket lacks it, and otherwise without. */

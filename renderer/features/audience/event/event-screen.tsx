@@ -84,7 +84,7 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
           <Choices
             label={text.event.show}
             value={part}
-            options={parts.map(own => [own, text.event.parts[own]])}
+            options={parts.map(part => [part, text.event.parts[part]])}
             onValue={setPart}
           />
         )}

@@ -11,7 +11,7 @@ const usualLimits = [5, 10, 20, 50, 100]
 export function Follow({ eventId }: { eventId: string }) {
   const isSignedIn = useVisit(state => state.customer !== undefined)
   const isFavourite = useLists(state => state.favourites.includes(eventId))
-  const subscription = useLists(state => state.subscriptions.find(own => own.eventId === eventId))
+  const subscription = useLists(state => state.subscriptions.find(subscription => subscription.eventId === eventId))
   const change = (send: () => Promise<unknown>) => () =>
     isSignedIn ? changeLists(send()) : go({ is: 'sign-in', eventId })
   return (
@@ -40,8 +40,8 @@ export function Follow({ eventId }: { eventId: string }) {
 /** At how many places left a subscriber is told. A limit that is passed already is not offered. */
 export function LimitPicker({ eventId, limit }: { eventId: string; limit?: number | undefined }) {
   const left = useEvents(state => state.events?.get(eventId)?.left ?? 0)
-  const waits = useLists(state => state.subscriptions.find(own => own.eventId === eventId)?.waitsForPlaces)
-  const ahead = usualLimits.filter(own => own < left)
+  const waits = useLists(state => state.subscriptions.find(subscription => subscription.eventId === eventId)?.waitsForPlaces)
+  const ahead = usualLimits.filter(usualLimit => usualLimit < left)
   const limits = [...new Set([...ahead, ...(limit === undefined ? [] : [limit])])].sort((a, b) => a - b)
   if (waits || limits.length === 0)
     return (
@@ -53,9 +53,9 @@ export function LimitPicker({ eventId, limit }: { eventId: string; limit?: numbe
       value={String(limit ?? '')}
       options={[
         ['', text.event.newsOnly],
-        ...limits.map(own => [String(own), text.event.whenLeft(own)] as const),
+        ...limits.map(limit => [String(limit), text.event.whenLeft(limit)] as const),
       ]}
-      onValue={own => changeLists(boxOffice.subscribe({ eventId, ...(own && { limit: Number(own) }) }))}
+      onValue={value => changeLists(boxOffice.subscribe({ eventId, ...(value && { limit: Number(value) }) }))}
     />
   )
 }

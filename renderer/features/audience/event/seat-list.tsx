@@ -25,7 +25,7 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
   const row = plan.rows[chosen] ?? plan.rows[0]
   useBoard(board, () => row && standingOf(board, row.first, row.count))
   if (!row) return null
-  const freeIn = (own: PlanRow) => seatsOf(own).filter(index => board.looks[index] === look.free).length
+  const freeIn = (planRow: PlanRow) => seatsOf(planRow).filter(index => board.looks[index] === look.free).length
   const seats = seatsOf(row).filter(index => index === touched || isOpen(sale, index))
   return (
     <>
@@ -37,17 +37,17 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
             String(n),
             `${named(name)} · ${text.free(board.areas[n]?.left ?? 0)}`,
           ])}
-          onValue={area => setChosen(plan.rows.findIndex(own => own.area === Number(area)))}
+          onValue={area => setChosen(plan.rows.findIndex(row => row.area === Number(area)))}
         />
         <Picker
           label={text.seats.row}
           value={String(chosen)}
-          options={plan.rows.flatMap((own, n) =>
-            own.area === row.area
-              ? [[String(n), `${text.seats.row} ${own.label} · ${text.free(freeIn(own))}`] as const]
+          options={plan.rows.flatMap((candidate, n) =>
+            candidate.area === row.area
+              ? [[String(n), `${text.seats.row} ${candidate.label} · ${text.free(freeIn(candidate))}`] as const]
               : [],
           )}
-          onValue={own => setChosen(Number(own))}
+          onValue={value => setChosen(Number(value))}
         />
       </div>
       {seats.length === 0 && <Empty>{text.seats.noneInRow}</Empty>}

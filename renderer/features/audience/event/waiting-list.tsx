@@ -64,7 +64,7 @@ function Join({ eventId, most }: { eventId: string; most: number }) {
           label={say.howMany}
           value={String(count)}
           options={Array.from({ length: most }, (_, n) => [String(n + 1), text.tickets(n + 1)] as const)}
-          onValue={own => setCount(Number(own))}
+          onValue={value => setCount(Number(value))}
         />
         <Key kind="primary" onClick={join}>
           {say.join}

@@ -49,7 +49,7 @@ export function happenedToComputers(before: Topology | undefined, after: Topolog
   const known = holdersOf(before)
   return holdersOf(after)
     .filter(
-      ({ id, isThis, answers }) => !isThis && known.some(own => own.id === id && own.answers !== answers),
+      ({ id, isThis, answers }) => !isThis && known.some(node => node.id === id && node.answers !== answers),
     )
     .map(({ id: about, name, answers }) =>
       answers

@@ -15,7 +15,7 @@ export function verdictOf({
   terminals,
   leftOpen,
 }: Pick<IntegrityCheckResult, 'leftOpen' | 'found' | 'terminals'>) {
-  const wrong = Object.values(found).reduce((sum, own) => sum + own, 0)
+  const wrong = Object.values(found).reduce((sum, count) => sum + count, 0)
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }
   const status = statusOf(leftOpen)
   if (status === 'waiting') return { says: leftOpenText.waiting.title, ...looks.warn }

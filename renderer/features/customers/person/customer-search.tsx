@@ -22,7 +22,7 @@ export function CustomerSearch({ label, without, offered = [], onChoose, onClose
   const [typed, setTyped] = useState('')
   const { found, failure } = useCustomers(typed)
   const customers = (found?.customers ?? offered).filter(
-    one => !without.some(own => own.username === one.username),
+    one => !without.some(other => other.username === one.username),
   )
   const [first] = customers
   const root = useRef<HTMLElement>(null)

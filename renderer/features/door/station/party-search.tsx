@@ -66,7 +66,7 @@ export function PartySearch({
   )
   const { parties = [] } = answer ?? {}
   const calledOff =
-    answer?.calledOff?.filter(own => !parties.some(({ number }) => number === own.number)) ?? []
+    answer?.calledOff?.filter(order => !parties.some(({ number }) => number === order.number)) ?? []
   // An Enter that is faster than the answer opens the party when that comes.
   const isEntered = isOpened && answer?.sought === typed
   const party = isEntered && !answer.isOldCode ? parties[at] : undefined

@@ -49,9 +49,9 @@ export function Comparison({ venue, result, onAgain, onBooked, children }: Compa
             <div key={currency} className="grid gap-3">
               <CashVerdict shift={shift} section={section} causes={causes[currency] ?? []} />
               {causes[currency]?.map(
-                own =>
-                  own.is === 'outside-shift' && (
-                    <TakeIn key={own.till} shift={shift} cash={own} onDone={onBooked} />
+                cause =>
+                  cause.is === 'outside-shift' && (
+                    <TakeIn key={cause.till} shift={shift} cash={cause} onDone={onBooked} />
                   ),
               )}
               {cash && <Figures {...cash} />}

@@ -39,7 +39,7 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
     // Cash may take the card's place, so the tray goes back in first.
     if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
       await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
-    const order = paying.find(own => own.orderId === orderId && own.status === 'paying')
+    const order = paying.find(order => order.orderId === orderId && order.status === 'paying')
     navigate(order ? '/counter' : orderPath(orderId), withForm('settle'))
     if (order) void devicePayments.takeUp(order)
   })

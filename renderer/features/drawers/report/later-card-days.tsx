@@ -11,7 +11,7 @@ const text = cardTerminalText.day
 export function LaterCardDays({ closing: { shift, cardDays: sealed = [] } }: { closing: Closing }) {
   const { answer } = useRead(() => terminal.drawers.days({ from: shift.day, until: shift.day }), shift.day)
   return cardDaysOf(shift, answer?.cardDays ?? [])
-    .filter(({ at }) => !sealed.some(own => own.at === at))
+    .filter(({ at }) => !sealed.some(day => day.at === at))
     .map(({ at, deviceId, count, currency, tillMinor, totalMinor }) => (
       <Callout key={at} tone={totalMinor === tillMinor ? 'ok' : 'warn'} title={text.afterZ}>
         {text.recorded(deviceId, count)}

@@ -41,7 +41,7 @@ it('suggests the user’s own tray, then a closed one, then a new one, and never
   const venue = drawersOf([tray(1, { cashier: 'tom' }), closed, tray(3), tray(4, { day: '2026-11-19' })])
   const trays = traysToPutIn(venue, 'nora')
   expect(trays.map(({ number }) => number)).toEqual([3, 2, 5, 1])
-  expect(trays.slice(1, 3).map(own => usualFloatMinor(venue, own))).toEqual([80_00, 150_00])
+  expect(trays.slice(1, 3).map(tray => usualFloatMinor(venue, tray))).toEqual([80_00, 150_00])
 })
 
 it('sells nothing into a shift that nobody closed for a week, but counts it', () => {

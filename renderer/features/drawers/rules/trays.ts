@@ -14,7 +14,7 @@ export function statusOf({ number, shift }: Drawer, { today, provisional }: Draw
 
 /** A drawer that was never used is empty. */
 export const drawerAt = ({ drawers }: DrawerContext, number: number): Drawer =>
-  drawers.find(own => own.number === number) ?? { number, rest: {} }
+  drawers.find(drawer => drawer.number === number) ?? { number, rest: {} }
 
 /** The tray that is in this till. */
 export const trayHere = (venue: DrawerContext): Drawer | undefined =>
@@ -37,12 +37,12 @@ export function sellingShift(venue: DrawerContext): Shift | undefined {
 
 /** Today's paused shifts. */
 export const pausedShifts = (venue: DrawerContext): Shift[] =>
-  venue.drawers.flatMap(own => (own.shift && statusOf(own, venue) === 'paused' ? [own.shift] : []))
+  venue.drawers.flatMap(drawer => (drawer.shift && statusOf(drawer, venue) === 'paused' ? [drawer.shift] : []))
 
 /** The lowest number that no tray has yet. */
 export function newNumber({ drawers }: DrawerContext): number {
   let number = 1
-  while (drawers.some(own => own.number === number)) number++
+  while (drawers.some(drawer => drawer.number === number)) number++
   return number
 }
 

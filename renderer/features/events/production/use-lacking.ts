@@ -13,6 +13,6 @@ export function useLacking(
     async () => (isAsked ? (await terminal.events.production({ productionId })).dates : []),
     `${isAsked} ${productionId}`,
   )
-  const lacking = new Set(dates?.filter(own => own.unpriced).map(own => own.eventId))
-  return isAsked ? others.map(own => own.eventId).filter(eventId => lacking.has(eventId)) : []
+  const lacking = new Set(dates?.filter(date => date.unpriced).map(date => date.eventId))
+  return isAsked ? others.map(other => other.eventId).filter(eventId => lacking.has(eventId)) : []
 }

@@ -14,10 +14,10 @@ export function writePattern({ week, also, not, from, until }: DatePattern): str
   const dated = (one: Dated) =>
     `${'from' in one ? span(text.day(one.from), text.day(one.to)) : text.turn(one.nth, weekdayNames[one.weekday] ?? '')} ${times(one.times)}`.trim()
   const days = week.map(times)
-  const runs = days.flatMap((own, first) => {
-    if (own === '' || own === days[first - 1]) return []
-    const last = [...days, ''].findIndex((other, n) => n > first && other !== own) - 1
-    return `${span(weekdayNames[first] ?? '', weekdayNames[last] ?? '')} ${own}`
+  const runs = days.flatMap((day, first) => {
+    if (day === '' || day === days[first - 1]) return []
+    const last = [...days, ''].findIndex((other, n) => n > first && other !== day) - 1
+    return `${span(weekdayNames[first] ?? '', weekdayNames[last] ?? '')} ${day}`
   })
   const limits = [
     from && `${text.from} ${text.day(from)}`,

@@ -21,7 +21,7 @@ export function PlanPreview(props: {
   const drawn = useMemo(() => drawnPlanOf(props.plan), [props.plan])
   const drawing = useMemo(() => zoneDrawing(drawn), [drawn])
   const { plan, grid } = drawn
-  const layOut = useCallback((own: Size) => ({ camera: wholeVenue(plan, own) }), [plan])
+  const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
   const { boxRef, view, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const hover = useHover(drawn, view, size)
   const check = usePlanCheck(props.plan, props.licensedCapacity)

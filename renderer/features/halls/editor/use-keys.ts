@@ -50,7 +50,7 @@ export function useKeys(editor: Editor, more: readonly Command[]): void {
       return
     }
     const isPress = (key === 'Enter' || key === ' ') && target.matches('button, a, input')
-    const command = [...allCommands, ...more].find(own => own.key === nameOf(event))
+    const command = [...allCommands, ...more].find(command => command.key === nameOf(event))
     if (command) carryOut(editor, command)
     else if (isPress || !onPlan(editor, event)) return
     event.preventDefault()

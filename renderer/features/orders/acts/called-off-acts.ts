@@ -18,10 +18,10 @@ import { steps } from './steps'
 function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, number][] {
   const due = [
     ...payments,
-    ...refunds.map(own => ({ ...own, method: dueWay(own) ?? ('before' as const) })),
+    ...refunds.map(refund => ({ ...refund, method: dueWay(refund) ?? ('before' as const) })),
   ].filter(({ status }) => status === 'due' || status === 'refund-due')
-  return [...new Set(due.map(own => own.method))].map(method => {
-    const amounts = due.filter(own => own.method === method).map(own => own.amountMinor)
+  return [...new Set(due.map(refund => refund.method))].map(method => {
+    const amounts = due.filter(refund => refund.method === method).map(refund => refund.amountMinor)
     return [method, sum(method === 'cash' ? amounts.map(minor => inCash(minor, currency)) : amounts)]
   })
 }

@@ -26,11 +26,11 @@ const text = laterText.cancellingText.window
 /** Takes back a postponed performance's tickets: the chosen ones, or all. */
 export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
-  const performance = postponed.find(own => own.eventId === chosen[0]?.eventId) ?? postponed[0]
+  const performance = postponed.find(event => event.eventId === chosen[0]?.eventId) ?? postponed[0]
   if (!performance) return null
   const lines = [...order.lines, ...unplaced(order)]
     .filter((_, n) => performance.lines.includes(n))
-    .filter(line => chosen.length === 0 || chosen.some(own => isSamePlace(own, line)))
+    .filter(line => chosen.length === 0 || chosen.some(candidate => isSamePlace(candidate, line)))
   const did = ordersText.did.returned(ordersText.tickets(lines.length))
   const confirm = () =>
     void steps
@@ -78,17 +78,17 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
           ].join(' · '),
         },
   )
-  const options = dates.filter(own => day.trim() === '' || own.day === Number(day))
-  const chosen = options.find(own => own.value === chosenId) ?? options[0]
-  const spendsGift = order.refunds.some(own => own.operationId === lostIn && own.method === 'gift')
+  const options = dates.filter(date => day.trim() === '' || date.day === Number(day))
+  const chosen = options.find(option => option.value === chosenId) ?? options[0]
+  const spendsGift = order.refunds.some(refund => refund.operationId === lostIn && refund.method === 'gift')
   // The card of a booking that broke off was never handed over.
-  const handedOver = order.rebooked?.some(own => own.lostIn === lostIn)
+  const handedOver = order.rebooked?.some(rebooking => rebooking.lostIn === lostIn)
     ? undefined
-    : order.refunds.find(own => own.operationId === lostIn && own.method === 'gift' && own.status === 'paid')
+    : order.refunds.find(refund => refund.operationId === lostIn && refund.method === 'gift' && refund.status === 'paid')
   const rebooking = useAction(async () => {
     if (!chosen) return
     const made = await terminal.cancelling.rebook({ ...loss, toEventId: chosen.value, code: drawGiftCode() })
-    const due = order.refunds.filter(own => own.operationId === lostIn && own.status === 'due')
+    const due = order.refunds.filter(refund => refund.operationId === lostIn && refund.status === 'due')
     const restMinor = Math.max(0, amountOf(due) - made.totalMinor)
     const step = {
       orderId: made.orderId,

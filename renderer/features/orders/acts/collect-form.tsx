@@ -124,7 +124,7 @@ function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing
 function Articles(props: { currency: string; added: readonly Article[]; onAdded(added: Article[]): void }) {
   const { currency, added, onAdded } = props
   const onSale = useTerminal(state => state.welcome?.goods)
-  const articles = onSale?.isRaised ? onSale.articles.filter(own => own.currency === currency) : []
+  const articles = onSale?.isRaised ? onSale.articles.filter(article => article.currency === currency) : []
   const list = useRef<HTMLDivElement>(null)
   const add = (article: Article) => {
     onAdded([...added, article])

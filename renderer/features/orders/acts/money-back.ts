@@ -10,11 +10,11 @@ import { ordersText } from '../../../ui/text/later'
 export function moneyBackOf(order: Order, operationId: string): string[] {
   const { refunds, currency, blank: manualTicket, status } = order
   if (manualTicket !== undefined && status === 'void') return [ordersText.voidOfManualTicket]
-  const parts = refunds.filter(own => own.operationId === operationId && own.amountMinor > 0)
+  const parts = refunds.filter(refund => refund.operationId === operationId && refund.amountMinor > 0)
   const cash = parts.filter(({ method, status }) => method === 'cash' && status !== 'due')
   return [
     ...(cash.length > 0 ? [ordersText.handOut(sum(cash.map(movedMinor)), currency)] : []),
-    ...parts.filter(own => !cash.includes(own)).map(own => sentenceOf(own, order)),
+    ...parts.filter(part => !cash.includes(part)).map(part => sentenceOf(part, order)),
   ]
 }
 

@@ -31,17 +31,17 @@ export function MoneyBackForm({
   const { orderId, currency } = order
   const due = order.refunds.filter(({ status }) => status === 'due')
   const back = useWayBack(
-    due.map(own => ({ to: wayBack(own), amountMinor: own.amountMinor })),
+    due.map(refund => ({ to: wayBack(refund), amountMinor: refund.amountMinor })),
     currency,
     {
       wantsOtherWay,
-      mustChoose: due.some(own => own.cameBefore || own.method === 'agency'),
+      mustChoose: due.some(refund => refund.cameBefore || refund.method === 'agency'),
       isWithAgency: withAgencyMinor(order) > 0,
     },
   )
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back
-  const onlyBefore = !wantsOtherWay && due.some(own => own.cameBefore)
+  const onlyBefore = !wantsOtherWay && due.some(refund => refund.cameBefore)
   const diverted = back.isUnchosen ? [] : goingBy(order, due, way, onlyBefore)
   const supervisor = useSupervisor('paid-back', {
     isOtherWay: isOtherWay(onlyBefore ? diverted : due, way),
@@ -50,9 +50,9 @@ export function MoneyBackForm({
     ...order.payments
       .filter(({ status }) => status === 'refund-due')
       .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
-    ...due.map(own => {
-      const { refundId: id, amountMinor } = own
-      const method = way && diverted.includes(own) ? way : (dueWay(own) ?? 'before')
+    ...due.map(refund => {
+      const { refundId: id, amountMinor } = refund
+      const method = way && diverted.includes(refund) ? way : (dueWay(refund) ?? 'before')
       return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
     }),
   ]

@@ -111,10 +111,10 @@ export function PriceForm(props: ActFormProps) {
   const { view, chosen } = props
   if (chosen.some(line => line.season)) return <SeasonPriceForm {...props} />
   const pricesOf = ({ eventId, ticketType }: TicketLine) =>
-    view.priceLists?.find(own => own.eventId === eventId && own.ticketType === ticketType)?.prices ?? []
+    view.priceLists?.find(priceList => priceList.eventId === eventId && priceList.ticketType === ticketType)?.prices ?? []
   const offered = (chosen[0] ? pricesOf(chosen[0]) : []).flatMap(price => {
     const lines = chosen.flatMap(line =>
-      pricesOf(line).flatMap(own => (own.priceType === price.priceType ? atPrice(line, own) : [])),
+      pricesOf(line).flatMap(candidate => (candidate.priceType === price.priceType ? atPrice(line, candidate) : [])),
     )
     return lines.length === chosen.length ? { ...price, lines: withPartyShares(lines) } : []
   })
@@ -130,8 +130,8 @@ function SeasonPriceForm(props: ActFormProps) {
   const chosen = tickets.flat()
   const offered = pricesOf(tickets[0] ?? []).flatMap(({ priceType, priceName: name, priceMinor }) => {
     const lines = tickets.flatMap(dates =>
-      pricesOf(dates).flatMap(own =>
-        own.priceType === priceType ? atPackagePrice(dates, own, line => line) : [],
+      pricesOf(dates).flatMap(price =>
+        price.priceType === priceType ? atPackagePrice(dates, price, line => line) : [],
       ),
     )
     return lines.length === chosen.length
@@ -171,7 +171,7 @@ function RetypeForm({ offered, what, ...props }: ActFormProps & { offered: Retyp
     Object.fromEntries(offered.map((price, n) => [keyAt(n), () => setPriceType(price.priceType)])),
     { keepsFocus: true },
   )
-  const retyped = offered.find(own => own.priceType === priceType)?.lines ?? chosen
+  const retyped = offered.find(price => price.priceType === priceType)?.lines ?? chosen
   return (
     <ChangeForm
       {...props}

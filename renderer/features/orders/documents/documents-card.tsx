@@ -37,7 +37,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
     .filter(line => !seatOnPaper(order, line))
     .map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const hasReceipt = payments.some(payment => payment.receipt) || (status === 'reserved' && !invoice)
-  const refunds = [...new Set(order.refunds.flatMap(own => own.receipt ?? []))]
+  const refunds = [...new Set(order.refunds.flatMap(refund => refund.receipt ?? []))]
   const offers: Offer[] = [
     ...(hasValidTickets(order) && places.length > 0
       ? [{ what: 'tickets' as const, name: text.tickets(places.length), places }]
@@ -45,7 +45,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
     ...(hasValidTickets(order) && places.length > 1
       ? [{ what: 'sheets' as const, name: text.sheets, places }]
       : []),
-    ...((hasValidTickets(order) && hasPrintedGift(order)) || order.refunds.some(own => own.newGiftMinor)
+    ...((hasValidTickets(order) && hasPrintedGift(order)) || order.refunds.some(refund => refund.newGiftMinor)
       ? [
           {
             what: 'tickets' as const,
@@ -104,5 +104,5 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
 
 const receiptName = ({ status, invoice, payments }: Order) =>
   text.receipt[
-    status !== 'reserved' || invoice ? 'paid' : payments.some(own => own.receipt) ? 'deposit' : 'reserved'
+    status !== 'reserved' || invoice ? 'paid' : payments.some(payment => payment.receipt) ? 'deposit' : 'reserved'
   ]

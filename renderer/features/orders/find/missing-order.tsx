@@ -10,7 +10,7 @@ import { lostPlaces, tillName } from '../../../ui/text/lost-sales'
 
 /** Says that an order was made, although the cluster lacks it. */
 export function MissingOrder({ orderId }: { orderId: string }) {
-  const sale = useMissing(({ sales }) => sales.find(own => own.orderId === orderId))
+  const sale = useMissing(({ sales }) => sales.find(sale => sale.orderId === orderId))
   const isGivenUp = useGivenUp(orderId).length > 0
   if (!sale && !isGivenUp) return null
   return (
@@ -28,7 +28,7 @@ export function MissingOrder({ orderId }: { orderId: string }) {
 }
 
 export const useGivenUp = (orderId: string) =>
-  useMissing().givenUp?.filter(own => own.orderId === orderId) ?? []
+  useMissing().givenUp?.filter(sale => sale.orderId === orderId) ?? []
 
 /** Says what an admin gave up of an order. Its money may still be owed. */
 export function GivenUp({ orderId }: { orderId: string }) {
@@ -49,7 +49,7 @@ export function GivenUp({ orderId }: { orderId: string }) {
 
 /** Names the steps that an order lacks, so that nobody believes its state. */
 export function MissingSteps({ orderId }: { orderId: string }) {
-  const steps = useMissing().sales.filter(own => own.orderId === orderId)
+  const steps = useMissing().sales.filter(sale => sale.orderId === orderId)
   const timeZone = useTimeZone()
   return (
     <Callout tone="warn" title={text.changes(steps.length)}>

@@ -18,7 +18,7 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
   const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
   const isDoubleSale = unplaced(order).length > 0
   const wasGivenUp = (lostIn: string) =>
-    order.refunds.some(own => own.operationId === lostIn && own.postponedEventId)
+    order.refunds.some(refund => refund.operationId === lostIn && refund.postponedEventId)
   // A cancellation goes order by order, and may not have reached this one.
   const ahead = useEvents(({ byId }) =>
     keptLines(order).find(line => byId.get(line.eventId)?.status === 'cancelled'),
@@ -45,12 +45,12 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
             </Link>
           ) : (
             order.refunds
-              .filter(own => own.operationId === lostIn && own.amountMinor > 0)
-              .map(own => (
-                <p key={own.refundId} className="text-ink text-title">
-                  {own.status === 'due'
-                    ? ordersText.isDueBack(own.amountMinor, order.currency, dueWay(own))
-                    : ordersText.did.refund(own.amountMinor, order.currency, own.method)}
+              .filter(refund => refund.operationId === lostIn && refund.amountMinor > 0)
+              .map(refund => (
+                <p key={refund.refundId} className="text-ink text-title">
+                  {refund.status === 'due'
+                    ? ordersText.isDueBack(refund.amountMinor, order.currency, dueWay(refund))
+                    : ordersText.did.refund(refund.amountMinor, order.currency, refund.method)}
                 </p>
               ))
           )}

@@ -47,7 +47,7 @@ export function GoodsCard(props: {
                     disabled={!isKept}
                     checked={chosen.includes(n)}
                     onChange={() =>
-                      onChosen(chosen.includes(n) ? chosen.filter(own => own !== n) : [...chosen, n])
+                      onChosen(chosen.includes(n) ? chosen.filter(index => index !== n) : [...chosen, n])
                     }
                     className="size-4 shrink-0 accent-accent-fill disabled:invisible"
                   />

@@ -67,7 +67,7 @@ export function MoneyCard({ order }: { order: Order }) {
           <PaymentRow key={payment.paymentId} payment={payment} currency={currency} />
         ))}
         {refunds
-          .filter(own => own.amountMinor > 0)
+          .filter(refund => refund.amountMinor > 0)
           .map(refund => (
             <RefundRow key={refund.refundId} refund={refund} order={order} />
           ))}

@@ -201,7 +201,7 @@ function ticketsOf(order: Order): Shown[] {
     ...gone.map(line => ({ line, gone: wasLetGo ? ('let-go' as const) : ('refunded' as const) })),
     ...(order.exchanges ?? []).flatMap(({ from }) =>
       from
-        .filter(line => !order.lines.some(own => isSamePlace(own, line)))
+        .filter(line => !order.lines.some(candidate => isSamePlace(candidate, line)))
         .map(line => ({ line, gone: 'exchanged' as const })),
     ),
     ...(order.cancelled ?? []).flatMap(({ lines }) =>

@@ -65,7 +65,7 @@ export function Timeline({ view }: { view: OrderView }) {
 }
 
 function titleOf({ id, what, refunds, paidBack = [] }: Happening, { rebooked }: OrderView['order']): string {
-  if (rebooked?.some(own => own.operationId === id)) return ordersText.acts['other-date']
+  if (rebooked?.some(rebooking => rebooking.operationId === id)) return ordersText.acts['other-date']
   const isDue = what === 'refund' && refunds.some(({ status, dueSince }) => status === 'due' || dueSince)
   if (isDue) return ordersText.returnedAndDue
   const money = what === 'refund' ? refunds : paidBack
@@ -125,12 +125,12 @@ function detailsOf(
       .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     ...refunds
       .filter(({ amountMinor }) => amountMinor > 0)
-      .map(own =>
-        own.dueSince
-          ? differenceMinor === undefined && formatMoney(own.amountMinor, currency)
-          : own.status === 'due'
-            ? ordersText.isDueBack(own.amountMinor, currency, dueWay(own))
-            : detail.money(own.amountMinor, currency, own.method),
+      .map(refund =>
+        refund.dueSince
+          ? differenceMinor === undefined && formatMoney(refund.amountMinor, currency)
+          : refund.status === 'due'
+            ? ordersText.isDueBack(refund.amountMinor, currency, dueWay(refund))
+            : detail.money(refund.amountMinor, currency, refund.method),
       ),
     ...paidBack.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     paidBack.length === 0 && paidBackMinor !== undefined && formatMoney(paidBackMinor, currency),
@@ -148,10 +148,10 @@ function detailsOf(
 }
 
 function exchangeLines({ id }: Happening, order: OrderView['order'], when: (instant: string) => string) {
-  const exchange = order.exchanges?.find(own => own.operationId === id)
+  const exchange = order.exchanges?.find(exchange => exchange.operationId === id)
   if (!exchange) return []
   const inWords = (lines: TicketLine[]) => {
-    const performances = new Set(lines.map(own => `${named(own.eventName)}, ${when(own.eventStart)}`))
+    const performances = new Set(lines.map(line => `${named(line.eventName)}, ${when(line.eventStart)}`))
     const places = lines.length > movesNamed ? [] : new Set(lines.map(placeWords))
     return [detail.tickets(lines.length), ...performances, ...places].join(' · ')
   }
@@ -180,6 +180,6 @@ function changeLines(
     added > 0 && detail.added(added),
     moreMinor !== 0 && detail.difference(moreMinor, currency),
     depositMinor !== undefined && `${ordersText.deposit.name}: ${detail.difference(depositMinor, currency)}`,
-    ...also.map(own => own !== 'other' && detail.byFile[own]),
+    ...also.map(change => change !== 'other' && detail.byFile[change]),
   ]
 }

@@ -36,7 +36,7 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
     setTickedGoods(all ? usual : [])
   }
   const toggle = (key: string) =>
-    setTicked(now => new Set(now.has(key) ? [...now].filter(own => own !== key) : [...now, key]))
+    setTicked(now => new Set(now.has(key) ? [...now].filter(other => other !== key) : [...now, key]))
   return {
     tickets,
     goods: chosenGoods,

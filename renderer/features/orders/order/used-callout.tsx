@@ -10,14 +10,14 @@ const timesAtMost = 4
 /** Tells a cashier, before she pays anything back, that these guests have come in. */
 export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'order'>) {
   const timeZone = useTimeZone()
-  const scannedBefore = order.elsewhere?.tickets.filter(own => own.wasScanned && !own.isCancelled).length ?? 0
+  const scannedBefore = order.elsewhere?.tickets.filter(ticket => ticket.wasScanned && !ticket.isCancelled).length ?? 0
   if (used.length === 0) return null
   const when = ({ at }: { at: string }) => `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
   const times = [...new Set(used.map(when))]
   return (
     <Callout tone="warn" title={laterText.doorText.usedTickets(used.length)}>
       {times.slice(0, timesAtMost).map(time => {
-        const labels = used.filter(own => when(own) === time).map(own => own.placeLabel)
+        const labels = used.filter(entry => when(entry) === time).map(entry => entry.placeLabel)
         return <p key={time}>{`${placesInWords(labels, labels.length)}: ${time}`}</p>
       })}
       {times.length > timesAtMost && '…'}

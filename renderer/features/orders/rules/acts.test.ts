@@ -36,9 +36,9 @@ describe('what can be done with an order', () => {
 
   it('is not to void another date whose money came through the earlier system', () => {
     const order = anOrder()
-    const firstPayments = order.payments.map(own => ({ ...own, method: 'before' as const }))
+    const firstPayments = order.payments.map(payment => ({ ...payment, method: 'before' as const }))
     expect(names(order)).toContain('void')
-    expect(actsOf({ order, limits, firstPayments, nowMs: soldAt }).map(own => own.name)).not.toContain('void')
+    expect(actsOf({ order, limits, firstPayments, nowMs: soldAt }).map(action => action.name)).not.toContain('void')
   })
 
   it('is to void a blank whose money is due after a cancellation, but no other such order', () => {
@@ -49,7 +49,7 @@ describe('what can be done with an order', () => {
   })
 
   it('is not to correct a payment of nothing, nor to give up a postponed reservation', () => {
-    const payments = anOrder().payments.map(own => ({ ...own, amountMinor: 0 }))
+    const payments = anOrder().payments.map(payment => ({ ...payment, amountMinor: 0 }))
     expect(names(anOrder({ payments }))).not.toContain('correct')
     const postponed = [{ eventId: 'salt', name: 'Salt', start: '2026-12-01T19:00:00Z', lines: [] }]
     const order = anOrder({ status: 'reserved', payments: [] })

@@ -9,6 +9,6 @@ export function lossToRebook<
   losses: readonly Loss[] = [],
 ): Loss | undefined {
   const open = losses.filter(({ mayRebook }) => mayRebook)
-  const isDue = ({ lostIn }: Loss) => refunds.some(own => own.operationId === lostIn && own.status === 'due')
+  const isDue = ({ lostIn }: Loss) => refunds.some(refund => refund.operationId === lostIn && refund.status === 'due')
   return open.find(isDue) ?? open[0]
 }

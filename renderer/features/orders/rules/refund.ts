@@ -16,7 +16,7 @@ export function brokenTermsMinor(
       lines,
       line =>
         priceLists
-          .find(own => own.eventId === line.eventId && own.ticketType === line.ticketType)
+          .find(priceList => priceList.eventId === line.eventId && priceList.ticketType === line.ticketType)
           ?.prices.find(price => price.priceMinor > 0 && isForOne(price))?.priceMinor,
     )
   const kept = keptLines(order)

@@ -19,7 +19,7 @@ const order = { ...sold, elsewhere: { tickets } }
 it('takes a cancelled barcode for no ticket, even if a valid one has its place', () => {
   const papers = ['71', '72']
     .map(code => scannedIn(order, code))
-    .map(own => own && scannedPaper(order, own).is)
+    .map(scan => scan && scannedPaper(order, scan).is)
   expect(papers).toEqual(['given-up', 'valid'])
 })
 
@@ -35,7 +35,7 @@ it('marks a ticket of a party that has not come in, but none that the venue has 
   const first = { ...place, code: '73', isCodeShared: true }
   const party = { ...sold, elsewhere: { tickets: [first, { ...place, slot: second.slot, partyCode: '73' }] } }
   const used = [{ placeLabel: '', at: cancelledAt, place }]
-  expect([[], used].map(own => scannedKey({ order: party, used: own }, '73'))).toEqual(
+  expect([[], used].map(entries => scannedKey({ order: party, used: entries }, '73'))).toEqual(
     sold.lines.map(ticketKey),
   )
   const reprinted = { ...party, lines: [line, { ...second, issue: 2 }] }

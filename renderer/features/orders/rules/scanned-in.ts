@@ -22,7 +22,7 @@ export function isReplaced(order: Order, text: string | undefined): boolean {
 }
 
 export const isPartyCode = ({ elsewhere }: Order, text = ''): boolean =>
-  ticketsWithCode(elsewhere?.tickets ?? [], text).some(own => own.isCodeShared)
+  ticketsWithCode(elsewhere?.tickets ?? [], text).some(ticket => ticket.isCodeShared)
 
 /** The ticket that a scan marks. A party's one barcode stands for a ticket that has not come in, if there is one. */
 export function scannedKey(
@@ -34,13 +34,13 @@ export function scannedKey(
   if (!paper || paper.is === 'given-up') return undefined
   const { tickets = [] } = order.elsewhere ?? {}
   const sharing = ticketsWithCode(tickets, text ?? '').flatMap(first =>
-    tickets.filter(own => !own.isCancelled && isOfParty(own, first)),
+    tickets.filter(ticket => !ticket.isCancelled && isOfParty(ticket, first)),
   )
   const party = keptLines(order).filter(
     line =>
       line.eventId === paper.line.eventId &&
       (line.issue ?? 1) === 1 &&
-      sharing.some(own => isSamePlace(own, line)),
+      sharing.some(ticket => isSamePlace(ticket, line)),
   )
   const unused = [paper.line, ...party].find(
     line => !used.some(({ place }) => place && isSamePlace(place, line)),
@@ -56,9 +56,9 @@ export function leavesPartyCode(order: Order, chosen: readonly TicketLine[]): bo
     .filter(first => first.isCodeShared)
     .some(first => {
       const party = onOldPaper.filter(line =>
-        tickets.some(own => (own === first || isOfParty(own, first)) && isSamePlace(own, line)),
+        tickets.some(ticket => (ticket === first || isOfParty(ticket, first)) && isSamePlace(ticket, line)),
       )
-      const reprinted = party.filter(line => chosen.some(own => isSamePlace(own, line)))
+      const reprinted = party.filter(line => chosen.some(candidate => isSamePlace(candidate, line)))
       return reprinted.length > 0 && reprinted.length < party.length
     })
 }

@@ -69,8 +69,8 @@ function beginningOf(order: Order): Happening {
   const cancelled = cancelledOf(order)
   const { changes = [] } = order.elsewhere ?? {}
   // An imported order's payment follows its tickets, whatever a file has done to them since.
-  const isListed = cancelled.length > 0 || changes.some(own => own.moreMinor !== 0)
-  const worthMinor = ticketsMinor([...lines, ...cancelled]) - sum(changes.map(own => own.moreMinor))
+  const isListed = cancelled.length > 0 || changes.some(change => change.moreMinor !== 0)
+  const worthMinor = ticketsMinor([...lines, ...cancelled]) - sum(changes.map(change => change.moreMinor))
   const wasChanged = order.steps?.some(({ action }) =>
     isAction(action, 'reservation-changed', 'reservation-split'),
   )
@@ -88,18 +88,18 @@ function beginningOf(order: Order): Happening {
       (what === 'sold' || what === 'begun') && !isListed
         ? payments.filter(isOf(orderId)).map(asFirstBooked)
         : payments
-            .filter(own => own.isDeposit && isElsewhere(own))
-            .map(own => ({
-              ...own,
-              amountMinor: own.amountMinor - sum(changes.map(change => change.depositMinor ?? 0)),
+            .filter(payment => payment.isDeposit && isElsewhere(payment))
+            .map(payment => ({
+              ...payment,
+              amountMinor: payment.amountMinor - sum(changes.map(change => change.depositMinor ?? 0)),
             })),
     // The order no longer says how many tickets a changed reservation began with.
     tickets:
       (!wasChanged &&
         lines.length +
-          (order.cancelled ?? []).flatMap(own => own.lines).length +
+          (order.cancelled ?? []).flatMap(cancellation => cancellation.lines).length +
           cancelled.length -
-          sum(changes.map(own => own.added))) ||
+          sum(changes.map(change => change.added))) ||
       undefined,
   }
 }
@@ -112,13 +112,13 @@ const cancelledOf = ({ elsewhere }: Order) =>
 
 const listed = (tickets: readonly { priceMinor: number; placeLabel?: string | undefined }[]) => ({
   worthMinor: ticketsMinor(tickets),
-  places: [...new Set(tickets.flatMap(own => own.placeLabel ?? []))],
+  places: [...new Set(tickets.flatMap(ticket => ticket.placeLabel ?? []))],
 })
 
 function cancelledByFiles(order: Order): Happening[] {
   const all = cancelledOf(order)
-  return [...new Set(all.map(own => own.at))].map(at => {
-    const tickets = all.filter(own => own.at === at)
+  return [...new Set(all.map(item => item.at))].map(at => {
+    const tickets = all.filter(item => item.at === at)
     const none = { terminalId: undefined, payments: [], refunds: [], said: {} }
     return {
       id: at,
@@ -160,8 +160,8 @@ function howItBegan(order: Order): Beginning {
   if (invoice) return 'invoiced'
   const [cancelled] = cancelledOf(order)
   const repaid = order.elsewhere?.changes
-    ?.flatMap(own => own.also)
-    .find(own => own === 'paid' || own === 'unpaid')
+    ?.flatMap(change => change.also)
+    .find(change => change === 'paid' || change === 'unpaid')
   if (repaid) return repaid === 'paid' ? 'reserved' : 'sold'
   if (order.elsewhere && order.lines.length === 0)
     return !cancelled ? 'imported' : cancelled.wasPaid ? 'sold' : 'reserved'

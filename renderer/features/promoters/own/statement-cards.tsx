@@ -82,7 +82,7 @@ export function OrdersCard({ event: { currency }, orders }: EventInDetail) {
           {
             id: 'number',
             title: text.invoices.number,
-            cell: own => own.invoice.number,
+            cell: statement => statement.invoice.number,
             className: 'whitespace-nowrap',
           },
           { id: 'places', title: headings.places, cell: ({ places }) => placesText(places) },

@@ -32,7 +32,7 @@ async function readDays(days: Days, currencies: readonly string[]) {
   const trays = closings.flatMap(({ shift, approved }) =>
     shift.drawer === safe ? [] : { day: shift.day, approved },
   )
-  const unapproved = [...trays, ...alone].filter(own => !own.approved).map(own => own.day)
+  const unapproved = [...trays, ...alone].filter(count => !count.approved).map(count => count.day)
   return { days, pages: pages.flat(), unapproved, movements, settlements }
 }
 

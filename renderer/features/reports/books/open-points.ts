@@ -43,7 +43,7 @@ export interface OpenPoint {
 
 type Page = OpenDays['pages'][number]
 const rowsIn = ({ reports }: Page, name: (typeof checkedReports)[number]) =>
-  reports.find(own => own.name === name)?.rows ?? []
+  reports.find(report => report.name === name)?.rows ?? []
 const dayPath = (day: string, currency?: string) =>
   addressOf(pathOf('day'), { period: { from: day, until: day }, ...(currency && { currency }) })
 
@@ -57,7 +57,7 @@ export function openPointsOf(open: OpenDays): OpenPoint[] {
   const cash = open.pages.map(page => uncounted(page, open)).filter(({ links }) => links.length > 0)
   const points: OpenPoint[] = [
     { kind: 'unclosed', links: toDays(open.unclosed) },
-    { kind: 'uncounted', links: cash.flatMap(own => own.links), sum: cash.map(own => own.sum).join(', ') },
+    { kind: 'uncounted', links: cash.flatMap(point => point.links), sum: cash.map(point => point.sum).join(', ') },
     { kind: 'unapproved', links: toDays(open.unapproved) },
     { kind: 'unsettled', links: open.pages.flatMap(page => unsettled(page, open)) },
     { kind: 'due', links: open.pages.flatMap(due) },
@@ -69,7 +69,7 @@ function uncounted(page: Page, { movements }: OpenDays) {
   const { currency } = page
   const links = rowsIn(page, 'cash-without-shift').flatMap(([on, taken]) => {
     const day = String(on)
-    const counted = takenIn(movements.filter(own => own.day === day && own.currency === currency))
+    const counted = takenIn(movements.filter(movement => movement.day === day && movement.currency === currency))
     const minor = Number(taken) - amountOf(counted)
     return minor === 0
       ? []
@@ -92,7 +92,7 @@ function unsettled(page: Page, { days, venue, settlements, events }: OpenDays) {
     const day = starts && venueMoment(Date.parse(starts), venue).day
     return day && days.from <= day && day <= days.until
   }
-  const productions = new Map(events.map(own => [own.eventId, own.productionId]))
+  const productions = new Map(events.map(event => [event.eventId, event.productionId]))
   const names = new Map(
     lines
       .filter(waits)

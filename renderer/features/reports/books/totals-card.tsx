@@ -21,19 +21,19 @@ export function TotalsCard(props: { rows: readonly ReportRow[]; chart: ChartOfAc
     <TableCard<typeof total>
       title={text.byAccount}
       columns={[
-        { id: 'account', title: text.columns.account, cell: own => own.account },
+        { id: 'account', title: text.columns.account, cell: row => row.account },
         {
           id: 'name',
           title: text.columns.accountName,
           className: 'wrap-anywhere',
-          cell: own => (own === total ? <strong>{own.accountName}</strong> : own.accountName),
+          cell: row => (row === total ? <strong>{row.accountName}</strong> : row.accountName),
         },
-        moneyColumn(text.columns.net, currency, own => own.amountMinor - own.taxMinor),
-        moneyColumn(text.columns.tax, currency, own => own.taxMinor || undefined),
-        moneyColumn(text.columns.gross, currency, own => own.amountMinor),
+        moneyColumn(text.columns.net, currency, row => row.amountMinor - row.taxMinor),
+        moneyColumn(text.columns.tax, currency, row => row.taxMinor || undefined),
+        moneyColumn(text.columns.gross, currency, row => row.amountMinor),
       ]}
       rows={[...totals, total]}
-      rowKey={own => own.key}
+      rowKey={row => row.key}
       empty={text.none}
     />
   )

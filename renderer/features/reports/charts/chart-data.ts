@@ -94,7 +94,7 @@ function heatOf(
   const placeOf = (hourOfDay: number) => placeInDay(hourOfDay, told)
   const places = cells.map(cell => placeOf(cell.hour))
   const hours = Array.from({ length: 24 }, (_, hourOfDay) => hourOfDay)
-    .filter(own => placeOf(own) >= Math.min(...places) && placeOf(own) <= Math.max(...places))
+    .filter(hour => placeOf(hour) >= Math.min(...places) && placeOf(hour) <= Math.max(...places))
     .sort((one, other) => placeOf(one) - placeOf(other))
   const most = cells.reduce((best, cell) => (cell.value > best.value ? cell : best))
   const description = reportsText.chart.busiest(most, texts.exact(most.value))

@@ -30,7 +30,7 @@ export function AloneCard({
   if (!day.alone?.length) return null
   const nameOf = (username: string) => people[username] ?? username
   const isReversed = (at: string) => {
-    const made = day.movements.find(own => own.at === at)
+    const made = day.movements.find(movement => movement.at === at)
     return made && day.movements.some(({ reverses }) => reverses === made.number)
   }
   const what = ({ order, reason, at }: DoneAlone) => (

@@ -46,14 +46,14 @@ export function strayCashOf({ taken, closings, unclosed, currency }: Day): LeftO
   const cash = taken.filter(({ method }) => method === 'cash')
   return [...new Set(cash.flatMap(({ shift }) => shift ?? []))]
     .filter(shift => !known.has(shift))
-    .map(shift => ({ shift, currency, amountMinor: amountOf(cash.filter(own => own.shift === shift)) }))
+    .map(shift => ({ shift, currency, amountMinor: amountOf(cash.filter(entry => entry.shift === shift)) }))
     .filter(({ amountMinor }) => amountMinor !== 0)
 }
 
 /** The difference that a count of the safe found on this day, less the day's corrections of it. */
 export function safeDifferenceOf({ safe: { differenceMinor }, movements }: Day) {
-  const corrections = differenceMinor === 0 ? [] : movements.filter(own => own.corrects?.drawer === safe)
-  const correctedMinor = sum(corrections.map(own => endsOf(own).safeMinor ?? 0))
+  const corrections = differenceMinor === 0 ? [] : movements.filter(movement => movement.corrects?.drawer === safe)
+  const correctedMinor = sum(corrections.map(correction => endsOf(correction).safeMinor ?? 0))
   return { correctedMinor, leftMinor: differenceMinor + correctedMinor }
 }
 
@@ -109,7 +109,7 @@ export function cardsByTill({
       const machineMinor = amountMinor - (elsewhereMinor ?? 0)
       const known = cardsAt(terminalId)
       const later = cardPayments.filter(
-        own => own.terminalId === terminalId && Date.parse(own.at) > Date.parse(at),
+        cardPayment => cardPayment.terminalId === terminalId && Date.parse(cardPayment.at) > Date.parse(at),
       )
       // The machine may have had at the count what the till was told only afterwards.
       const laterMinor = machineMinor === known.amountMinor ? 0 : amountOf(later)
@@ -137,11 +137,11 @@ const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((on
 /** The money that the day brought, what gift cards paid beside it, and the cash differences of its closed trays and of the safe. */
 export function totalsOf(day: Day) {
   const { taken, closings, currency } = day
-  const by = (method: string) => amountOf(taken.filter(own => own.method === method))
+  const by = (method: string) => amountOf(taken.filter(entry => entry.method === method))
   const differences = closings
     .filter(({ shift }) => shift.drawer !== safe)
-    .flatMap(own => differencesOf(own, day))
-  const offMinor = sum(differences.map(own => (own.currency === currency ? own.minor : 0)))
+    .flatMap(closing => differencesOf(closing, day))
+  const offMinor = sum(differences.map(difference => (difference.currency === currency ? difference.minor : 0)))
   return {
     allMinor: amountOf(taken) - by('gift') - by('agency'),
     agencyMinor: by('agency'),

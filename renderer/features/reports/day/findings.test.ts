@@ -5,8 +5,8 @@ import { type Day, floatsLeft, strayCashOf, totalsOf } from './figures'
 import { findingsOf } from './findings'
 
 const approved = { at: '2026-11-21T09:00:00Z', by: 'ana' }
-const shift = (own: object = {}) =>
-  ({ number: 2, drawer: 1, day: '2026-11-20', currency: 'EUR', ...own }) as Shift
+const shift = (overrides: object = {}) =>
+  ({ number: 2, drawer: 1, day: '2026-11-20', currency: 'EUR', ...overrides }) as Shift
 
 /** A shift with a float of 100.00 that took 40.00 in cash and 25.00 by card. */
 function closing({ cash = 140_00, machine = 25_00, ...own }: Record<string, unknown> = {}) {
@@ -24,16 +24,16 @@ function closing({ cash = 140_00, machine = 25_00, ...own }: Record<string, unkn
   const report = { sections: [{ currency: 'EUR', money, expectedMinor: 140_00 }] }
   return { z: 7, shift: shift({ counts }), report, rest: { EUR: 100_00 }, ...own } as unknown as Closing
 }
-const taken = (method: string, amountMinor: number, own: object = {}) => ({
+const taken = (method: string, amountMinor: number, overrides: object = {}) => ({
   shift: 2,
   terminalId: 'T01',
   till: 'Foyer',
   method,
   amountMinor,
-  ...own,
+  ...overrides,
 })
 const [inCash, byCard] = [taken('cash', 40_00), taken('card', 25_00)]
-const day = (own: Partial<Day>): Day => ({
+const day = (overrides: Partial<Day>): Day => ({
   day: '2026-11-20',
   isOver: true,
   currency: 'EUR',
@@ -42,9 +42,9 @@ const day = (own: Partial<Day>): Day => ({
   safe: { atEndMinor: 0, nowMinor: 0, differenceMinor: 0 },
   closings: [closing({ approved })],
   taken: [inCash, byCard],
-  ...own,
+  ...overrides,
 })
-const found = (own: Partial<Day>) => findingsOf(day(own))
+const found = (overrides: Partial<Day>) => findingsOf(day(overrides))
 
 it('calls a day right once its shifts add up and are approved', () => {
   expect(found({ closings: [closing()] })).toEqual([{ is: 'unapproved', of: 1 }])

@@ -116,7 +116,7 @@ function ofClosings(day: Day): Finding[] {
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length
-  const addsUp = !statusOf(day.leftOpen) && !found.some(own => own.is === 'accepted' || own.is === 'raised')
+  const addsUp = !statusOf(day.leftOpen) && !found.some(finding => finding.is === 'accepted' || finding.is === 'raised')
   const is = addsUp ? 'unapproved' : 'waiting'
   return waiting > 0 ? [...found, { is, of: waiting }] : found
 }

@@ -8,8 +8,8 @@ const text = dayPageText.shifts
 export function recountsOf({ counts, currency }: Pick<Shift, 'counts' | 'currency'>): string[] {
   if (counts.length < 2) return []
   const others = counts.map(count => otherFigures(count, currency))
-  const changes = [...new Set(others.flatMap(own => [...own.keys()]))].flatMap(name => {
-    const figures = others.map(own => own.get(name) ?? '–')
+  const changes = [...new Set(others.flatMap(count => [...count.keys()]))].flatMap(name => {
+    const figures = others.map(count => count.get(name) ?? '–')
     return new Set(figures).size > 1 ? text.changed(name, figures) : []
   })
   return [text.recounted(counts.map(({ cash }) => moneyText(cash[currency] ?? 0, currency))), ...changes]

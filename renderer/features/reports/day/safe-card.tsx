@@ -49,7 +49,7 @@ function BankBag({ day: { currency, safe, movements }, rules, onMoved }: SafePro
   const [ids] = useState(createTryIds)
   const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
   const others =
-    useRead(() => terminal.approvals.approvers()).answer?.filter(own => own.username !== me) ?? []
+    useRead(() => terminal.approvals.approvers()).answer?.filter(approver => approver.username !== me) ?? []
   const minorOf = (amount: string) => typedMinor(amount, currency) ?? 0
   const needsWitness = (amount: string) =>
     minorOf(amount) >= Math.max(1, rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)

@@ -76,7 +76,7 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
   }
   const takenMinor = ({ shift, closing }: Row) => {
     if (closing) return amountOf(sectionOf(closing, currency)?.money ?? [])
-    return shift.day === day.day ? amountOf(taken.filter(own => own.shift === shift.number)) : undefined
+    return shift.day === day.day ? amountOf(taken.filter(entry => entry.shift === shift.number)) : undefined
   }
   const lineOf = (row: Row): Line => {
     const { shift, closing } = row

@@ -57,7 +57,7 @@ function TillWithTerminal({
         <p className="text-ink-soft text-meta">{text.cards.later(moneyText(laterMinor, currency))}</p>
       )}
       {cardDays
-        .filter(own => own.terminalId === terminalId)
+        .filter(cardDay => cardDay.terminalId === terminalId)
         .map(({ at, deviceId, count }) => (
           <p key={at} className="text-ink-soft text-meta">
             {cardTerminalText.day.recorded(deviceId, count)}

@@ -51,7 +51,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       currency,
       closings,
       tillNames: closed.answer.tillNames,
-      cardDays: closed.answer.cardDays?.filter(own => own.day === day && own.currency === currency),
+      cardDays: closed.answer.cardDays?.filter(cardDay => cardDay.day === day && cardDay.currency === currency),
       cardPayments: rowsOf(page, 'card-payments').map(([terminalId, at, amountMinor]) => ({
         terminalId: String(terminalId),
         at: String(at),
@@ -59,12 +59,12 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       })),
       isOver: day < drawers.today,
       unclosed: closed.answer.open.filter(
-        own => own.drawer !== safe && own.day <= day && !isClosed(own.number),
+        shift => shift.drawer !== safe && shift.day <= day && !isClosed(shift.number),
       ),
       movements: closed.answer.movements.filter(
-        own => own.currency === currency && (own.day === day || own.kind === 'bank-bag'),
+        movement => movement.currency === currency && (movement.day === day || movement.kind === 'bank-bag'),
       ),
-      alone: closed.answer.alone?.filter(own => own.day === day && own.currency === currency),
+      alone: closed.answer.alone?.filter(count => count.day === day && count.currency === currency),
       dueMinor: Number(rowsOf(page, 'owed').find(([account]) => account === 'dueBack')?.[1] ?? 0),
       taken: takenIn(rowsOf(page, 'by-shift')),
       safe: { atEndMinor, nowMinor, differenceMinor },

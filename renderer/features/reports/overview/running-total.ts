@@ -26,7 +26,7 @@ interface Source {
 export function runningTotal(source: Source): Points {
   const { report, rows, earlier, asked, told } = source
   const { at } = columnOf(report, 'net')
-  const netOf = (own: readonly ReportRow[] = []) => new Map(own.map(row => [row[0], Number(row[at])]))
+  const netOf = (rows: readonly ReportRow[] = []) => new Map(rows.map(row => [row[0], Number(row[at])]))
   const [sold, soldBefore] = [netOf(rows), netOf(earlier?.rows)]
   const exact = (minor: number) => moneyText(minor, told.currency)
   let [sum, sumBefore] = [0, 0]

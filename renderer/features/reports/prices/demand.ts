@@ -34,7 +34,7 @@ export function demandIn(
   const [best, worst] = [ranked[0], ranked.at(-1)]
   if (!best || !worst || best === worst) return opening
   const levelWith = ({ share }: typeof best) =>
-    ranked.filter(own => shareText(own.share) === shareText(share)).map(own => own.label)
+    ranked.filter(entry => shareText(entry.share) === shareText(share)).map(entry => entry.label)
   const found = [
     best.share - overall >= leastGap && text.strong(levelWith(best), shareText(best.share)),
     // Early in the sale, nothing can lag by the whole gap.

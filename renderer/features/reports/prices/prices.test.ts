@@ -51,7 +51,7 @@ it('shades each seat by the dates of its own plan on which it was on offer', () 
   const [usual = [], other] = plansOf([
     ['fri', '', 4, 'hall', '[[0,2,2,1,3000],[1,4,1,0,1000],[2,0,0,0,0],[9,4,1,0,1]]'],
     ['sat', '', 1, 'hall', '[]'],
-  ]).map(own => figuresOn(plan, own))
+  ]).map(row => figuresOn(plan, row))
   expect(usual).toMatchObject([
     { full: 1, average: 30_00 },
     { full: 0.25 },

@@ -51,7 +51,7 @@ export function RunMap({ run, shown, figure }: { run: Run; shown: RunPlan; figur
   }
   const rangeText = (range: number[]) =>
     [...new Set(range.map(figure === 'full' ? shareText : money))].join(' – ')
-  const countOf = (wanted: number) => condition.filter(own => own === wanted).length
+  const countOf = (wanted: number) => condition.filter(value => value === wanted).length
   return (
     <div className="flex min-h-96 grow print:block">
       <SalesMap key={eventId} {...{ plan, grid, drawing, describe, onOpen }} />

@@ -26,8 +26,8 @@ const totalBy = (rows: Paced['rows'], figure: PaceFigure, days: number): number 
   Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', figure).at] ?? 0)
 
 /** Judges a run against another by the share sold, because a longer run is nearly always ahead in money and tickets. */
-export function paceStatusOn(days: number, own: Paced['rows'], other: Paced['rows']): string {
-  const [now, then] = [totalBy(own, 'full', days), totalBy(other, 'full', days)]
+export function paceStatusOn(days: number, current: Paced['rows'], other: Paced['rows']): string {
+  const [now, then] = [totalBy(current, 'full', days), totalBy(other, 'full', days)]
   const [nowText, thenText] = [shareText(now), shareText(then)]
   const status = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
   return `${runsText.pace.point(days)}: ${runsText.pace.standing[status](nowText, thenText)}.`
@@ -44,20 +44,20 @@ function totalsOn(axis: readonly number[], paced: Paced, figure: PaceFigure, tod
  * Both runs are lined up at their first nights.
  */
 export function pacePoints(
-  own: Paced,
+  current: Paced,
   other: Paced | undefined,
   figure: PaceFigure,
   today: string,
 ): (ChartPoint & { days: number })[] {
-  const { run } = own
-  const from = Math.max(0, ...daysIn(own), ...daysIn(other)) + 1
+  const { run } = current
+  const from = Math.max(0, ...daysIn(current), ...daysIn(other)) + 1
   const lastNight = daysToGo(run, run.lastNight)
-  const to = Math.min(lastNight, ...daysIn(own).filter(days => days >= lastNight - daysDrawnAfter))
+  const to = Math.min(lastNight, ...daysIn(current).filter(days => days >= lastNight - daysDrawnAfter))
   const axis = Array.from({ length: from - to + 1 }, (_, n) => from - n)
-  const latest = Math.min(...daysIn(own))
+  const latest = Math.min(...daysIn(current))
   if (latest < to) axis.push(latest)
   const before = other && totalsOn(axis, other, figure, today)
-  const values = totalsOn(axis, own, figure, today)
+  const values = totalsOn(axis, current, figure, today)
   return axis.map((days, n) => {
     const value = values[n] ?? null
     const period = { from: firstDay, until: plusDays(run.firstNight, -days) }

@@ -22,8 +22,8 @@ export function ProductionPage() {
   const { run, runs, productions, today, told, about, labelOf } = chosen
   const earlier = useMemo(() => (run ? runsBefore(runs, run) : []), [runs, run])
   const offered = useMemo(() => {
-    const ids = new Set(earlier.map(own => own.productionId))
-    return productions.filter(own => ids.has(own.productionId))
+    const ids = new Set(earlier.map(run => run.productionId))
+    return productions.filter(production => ids.has(production.productionId))
   }, [earlier, productions])
   const other =
     run &&

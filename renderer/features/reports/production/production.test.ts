@@ -39,7 +39,7 @@ it('shows a production in its own currency, whichever the last page had', () => 
 })
 
 it('compares with its namesake, or else the last finished one of its type; the first with nothing', () => {
-  const found = [panto, spring, lastPanto].map(own => mostAlike(runsBefore(runs, own), own, today))
+  const found = [panto, spring, lastPanto].map(run => mostAlike(runsBefore(runs, run), run, today))
   expect(found).toEqual([lastPanto, play, undefined])
   expect(mostAlike(runs, run('jazz', today, { type: 'Jazz' }), today)).toBeUndefined()
 })

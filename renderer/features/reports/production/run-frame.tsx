@@ -64,7 +64,7 @@ export function RunFrame(props: RunFrameProps) {
         />
         <CurrencyField
           currency={told.currency}
-          currencies={runs.filter(own => own.productionId === run?.productionId).map(own => own.currency)}
+          currencies={runs.filter(candidate => candidate.productionId === run?.productionId).map(run => run.currency)}
         />
         {fields}
       </fieldset>

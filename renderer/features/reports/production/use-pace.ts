@@ -18,7 +18,7 @@ const text = runsText.pace
 export function usePace({ run, today, told }: ChosenRun, other: Run | undefined, pages?: ReportPage[]) {
   const [wanted, onValue] = useState<PaceFigure>('sales')
   const isForeign = other !== undefined && other.currency !== run?.currency
-  const figures = paceFigures.filter(own => !isForeign || own !== 'sales')
+  const figures = paceFigures.filter(paceFigure => !isForeign || paceFigure !== 'sales')
   const figure = figures.includes(wanted) ? wanted : 'sold'
   const { chart, latest } = useMemo(() => {
     const [own, earlier] = [run, other].map(

@@ -9,7 +9,7 @@ export type ReportRow = readonly ReportValue[]
 
 /** @throws when the report has no such column: a mistake of the page that names it. */
 export function columnOf(name: ReportName, key: string): TableColumn {
-  const column = columnsOf(name).find(own => own.key === key)
+  const column = columnsOf(name).find(column => column.key === key)
   if (!column) throw new Error(`The report ${name} has no column ${key}`)
   return column
 }

@@ -38,7 +38,7 @@ export function SalesMap({
   onOpen,
   keys = reportsText.seats.keys,
 }: SalesMapProps) {
-  const layOut = useCallback((own: Size) => ({ camera: wholeVenue(plan, own) }), [plan])
+  const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(0)

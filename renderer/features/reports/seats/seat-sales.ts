@@ -33,7 +33,7 @@ export function seatSalesOf(plan: Plan, rows: readonly ReportRow[]): SeatSales {
     const [slots = [], ranges = [], instants = [], amounts = []] = lists.map(
       list => JSON.parse(list) as number[],
     )
-    const area = plan.areas.find(own => own.areaId === areaId)
+    const area = plan.areas.find(area => area.areaId === areaId)
     for (const [n, slot] of slots.entries()) {
       const index = area?.indexOfSlot[slot] ?? -1
       if (index < 0) continue

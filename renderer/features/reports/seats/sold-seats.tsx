@@ -37,7 +37,7 @@ export function SoldSeats({ eventId, rows, packed, told }: SoldSeatsProps) {
   if (currency === undefined) return <Card className="min-h-80 grow">{null}</Card>
 
   const isSeated = plan.count > 0
-  const standing = rows.filter(row => !plan.areas.some(own => own.areaId === row[areaId]))
+  const standing = rows.filter(row => !plan.areas.some(area => area.areaId === row[areaId]))
   const describe = (index: number) => describeSale(sales, { ...told, currency }, index)
   return (
     <Card className="min-h-80 grow overflow-hidden print:mb-4 print:break-inside-avoid print:border-0 print:shadow-none">

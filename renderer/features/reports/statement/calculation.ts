@@ -13,7 +13,7 @@ const percent = (basisPoints: number) => `${(basisPoints / 100).toLocaleString(l
 
 /** From what the buyers paid to the net, for a settlement together with its supplements. */
 export function stepsToNet(papers: readonly Draft[]): Step[] {
-  const lines = papers.flatMap(own => own.lines)
+  const lines = papers.flatMap(paper => paper.lines)
   const [gross, fees] = [sumOf(lines, 'gross'), sumOf(lines, 'fees')]
   const steps: Step[] =
     fees === 0

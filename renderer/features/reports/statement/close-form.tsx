@@ -43,7 +43,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const [typed, setTyped] = useState({ username: '', pin: '' })
   const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
   const others =
-    useRead(() => terminal.approvals.approvers()).answer?.filter(own => own.username !== me) ?? []
+    useRead(() => terminal.approvals.approvers()).answer?.filter(approver => approver.username !== me) ?? []
   const witnessFromMinor = Math.max(1, useDrawers()?.rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)
   const isWitnessed = paidBy === 'cash' && Math.abs(draft.dueMinor) >= witnessFromMinor && others.length > 0
   const witness = { ...typed, username: typed.username || (others[0]?.username ?? '') }

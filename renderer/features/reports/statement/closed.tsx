@@ -31,21 +31,21 @@ export function ClosedList({ closed, changed, onOpen }: ListProps) {
   return (
     <Card title={text.closed} className="shrink-0 print:hidden">
       <ul className="max-h-72 overflow-y-auto py-1">
-        {closed.toReversed().map(own => (
-          <li key={own.hash}>
+        {closed.toReversed().map(settlement => (
+          <li key={settlement.hash}>
             <button
               type="button"
-              onClick={() => onOpen(own)}
+              onClick={() => onOpen(settlement)}
               className="flex min-h-8 w-full items-center gap-4 px-4 text-left hover:bg-hover/60 focus-visible:-outline-offset-2"
             >
-              <span className="shrink-0 text-accent">{titleOf(own)}</span>
-              <span className="grow truncate text-ink-soft">{runWords(own.lines)}</span>
-              {own.supplement === 0 && changed.has(own.number) && (
+              <span className="shrink-0 text-accent">{titleOf(settlement)}</span>
+              <span className="grow truncate text-ink-soft">{runWords(settlement.lines)}</span>
+              {settlement.supplement === 0 && changed.has(settlement.number) && (
                 <span className="shrink-0 text-warn">{text.changed}</span>
               )}
-              <span className="shrink-0 text-ink-soft">{dayAndYear(own.at, timeZone)}</span>
+              <span className="shrink-0 text-ink-soft">{dayAndYear(settlement.at, timeZone)}</span>
               <span className="figures min-w-24 shrink-0 text-right">
-                {moneyText(own.dueMinor, own.currency)}
+                {moneyText(settlement.dueMinor, settlement.currency)}
               </span>
             </button>
           </li>
@@ -61,7 +61,7 @@ export function ClosedSheet(props: { of: Settlement; closed: Closed; hasChanged:
   const { timeZone } = useTelling()
   const { house: venue, sales, letterhead = closed.letterhead } = of
   const by = useDrawers()?.people[of.by] ?? of.by
-  const before = closed.settlements.filter(own => own.number === of.number && own.supplement < of.supplement)
+  const before = closed.settlements.filter(settlement => settlement.number === of.number && settlement.supplement < of.supplement)
   usePageKeys({ Escape: onBack })
   return (
     <>

@@ -19,7 +19,7 @@ export function runInWords(
     const production = productionOf.get(eventId) ?? { name: '' }
     if (names.get(production) !== production.name) names.set(production, named(event))
   }
-  const starts = lines.flatMap(own => own.starts ?? []).sort()
+  const starts = lines.flatMap(line => line.starts ?? []).sort()
   // A single date may share its day with a matinée.
   const whenOf = (start: string) =>
     dayAndYear(start, timeZone) + (starts.length === 1 ? ` ${timeOfDay(start, timeZone)}` : '')

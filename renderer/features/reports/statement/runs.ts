@@ -23,7 +23,7 @@ export function runsOf(
   now: number,
   changed: ReadonlySet<number>,
 ): Run[] {
-  const productions = new Map(events.map(own => [own.eventId, own.productionId]))
+  const productions = new Map(events.map(event => [event.eventId, event.productionId]))
   const grouped = new Map<string, Line[]>()
   for (const line of lines) {
     const productionId = productions.get(line.eventId) ?? line.eventId
@@ -64,4 +64,4 @@ export const guaranteedBeside = <Own extends Pick<Settlement, 'guaranteeMinor'>>
   runs
     .filter(({ lines }) => lines.some(({ eventId }) => chosen.includes(eventId)))
     .flatMap(({ lines }) => lines.map(({ eventId }) => settled.get(eventId)))
-    .find(own => own?.guaranteeMinor)
+    .find(settlement => settlement?.guaranteeMinor)

@@ -12,7 +12,7 @@ import { useRunWords } from './use-run-words'
 const text = statementText.sheet
 const distinct = (names: readonly string[]) => [...new Set(names)]
 
-export const promotersOf = (lines: readonly Line[]) => distinct(lines.flatMap(own => own.presenter || []))
+export const promotersOf = (lines: readonly Line[]) => distinct(lines.flatMap(line => line.presenter || []))
 
 interface SheetProps extends SumsProps {
   venue: string
@@ -33,7 +33,7 @@ export function Sheet({ venue, letterhead, sales, children, ...sums }: SheetProp
   // A supplement has only the dates that changed, and counts the places of all.
   const cancelled = [
     ...new Map(
-      [...before, of].flatMap(own => own.lines.filter(markOf)).map(line => [line.eventId, line]),
+      [...before, of].flatMap(settlement => settlement.lines.filter(markOf)).map(line => [line.eventId, line]),
     ).values(),
   ]
   const promoters = promotersOf(lines).join(', ')

@@ -37,7 +37,7 @@ export function StatementPage() {
   const isLocked = useIsLocked('settlement')
   const [opened, setOpened] = useState<Draft>()
   const sheet = closed?.settlements.find(
-    own => own.number === opened?.number && own.supplement === opened.supplement,
+    settlement => settlement.number === opened?.number && settlement.supplement === opened.supplement,
   )
   const lines = rowsOf(page, 'statement-dates').map(lineOf)
   const changed = changedSettlements(closed?.settlements ?? [], lines, page?.currency ?? '')

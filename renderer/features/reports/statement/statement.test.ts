@@ -76,7 +76,7 @@ it('ticks the unsettled ones of 400 dates, and keeps two productions of one name
     productionId: n < 2 ? 'old' : 'new',
   }))
   const settled = new Map(['e0', 'e1', 'e2'].map((eventId, n) => [eventId, { number: n + 1 }]))
-  const lines = events.map(own => line(own.eventId))
+  const lines = events.map(event => line(event.eventId))
   const [open, done] = runsOf(lines, events, settled, 0, new Set())
   expect([open?.lines.length, open?.due.length, done?.due]).toEqual([400, 399, ['e1']])
   expect(runsOf(lines, events, settled, 0, new Set([1]))[0]?.due).toEqual(['e0'])

@@ -61,23 +61,23 @@ function Summed<Row>({ title, rows, nameOf, columns, told }: SummedProps<Row>) {
 /** The sales by price, and what became of every place. */
 export function Prices({ sales, told }: { sales: Sales; told: Telling }) {
   const { prices, holds } = sales
-  const kinds = holds.map(own => `${count(own.places)} ${booksText.blockedFor[own.heldFor] ?? own.heldFor}`)
+  const kinds = holds.map(hold => `${count(hold.places)} ${booksText.blockedFor[hold.heldFor] ?? hold.heldFor}`)
   return (
     <div className="space-y-1">
       <Summed
         title={text.byPrice}
         rows={prices}
         told={told}
-        nameOf={own => `${named(own.ticket)} · ${named(own.price)} · ${moneyText(own.each, told.currency)}`}
+        nameOf={price => `${named(price.ticket)} · ${named(price.price)} · ${moneyText(price.each, told.currency)}`}
         columns={[
           [headings.freeTickets, 'count', freeIn],
           [text.paidFor, 'count', paidIn],
-          [text.adjustments, 'money', own => own.takings - own.sold * own.each],
-          [statementText.sums.takings, 'money', own => own.takings],
+          [text.adjustments, 'money', price => price.takings - price.sold * price.each],
+          [statementText.sums.takings, 'money', price => price.takings],
         ]}
       />
       {sales.capacity > 0 && <p>{text.places(placesIn(sales), kinds.join(', '))}</p>}
-      {prices.some(own => own.takings !== own.sold * own.each) && (
+      {prices.some(price => price.takings !== price.sold * price.each) && (
         <p className="text-ink-faint text-meta">{text.adjustmentsAre}</p>
       )}
     </div>
@@ -98,10 +98,10 @@ export function Dates({ title, lines, told }: { title: string; lines: readonly L
       told={told}
       nameOf={line => [named(line.event), startOf(line, told), markOf(line)].filter(Boolean).join(' · ')}
       columns={[
-        [headings.tickets, 'count', own => own.tickets],
-        [statementText.sums.takings, 'money', own => own.gross - own.fees],
-        [text.tax, 'money', own => own.tax],
-        [headings.net, 'money', own => own.net],
+        [headings.tickets, 'count', line => line.tickets],
+        [statementText.sums.takings, 'money', line => line.gross - line.fees],
+        [text.tax, 'money', line => line.tax],
+        [headings.net, 'money', line => line.net],
       ]}
     />
   )

@@ -7,7 +7,7 @@ import { useChoices } from '../filter/use-choices'
 export function useCancelled() {
   const { events } = useChoices()
   return useMemo(() => {
-    const takenBack = new Map(events.map(own => [own.eventId, own.takenBack]))
+    const takenBack = new Map(events.map(event => [event.eventId, event.takenBack]))
     const isCancelled = ({ eventId }: Line) => takenBack.get(eventId) !== undefined
     return {
       isCancelled,

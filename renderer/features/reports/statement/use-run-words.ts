@@ -9,7 +9,7 @@ export function useRunWords(): (lines: readonly Line[]) => string {
   const { productions } = useChoices()
   const timeZone = useTimeZone()
   return useMemo(() => {
-    const productionOf = new Map(productions.flatMap(own => own.dates.map(({ eventId }) => [eventId, own])))
+    const productionOf = new Map(productions.flatMap(production => production.dates.map(({ eventId }) => [eventId, production])))
     return lines => runInWords(lines, productionOf, timeZone)
   }, [productions, timeZone])
 }

@@ -58,7 +58,7 @@ export function DateChoice(props: {
               label={label}
               checked={chosen.includes(eventId)}
               onChecked={isIn =>
-                onChosen(isIn ? [...chosen, eventId] : chosen.filter(own => own !== eventId))
+                onChosen(isIn ? [...chosen, eventId] : chosen.filter(id => id !== eventId))
               }
             />
           ))}

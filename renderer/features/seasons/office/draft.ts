@@ -26,7 +26,7 @@ export const draftOf = (pack: Package | undefined) => ({
   follows: pack?.follows ?? '',
   isOnSale: pack?.isOnSale ?? true,
   prices: Object.fromEntries(
-    pack?.prices.map(own => [fieldOf(own), amountText(own.priceMinor, pack.currency)]) ?? [],
+    pack?.prices.map(price => [fieldOf(price), amountText(price.priceMinor, pack.currency)]) ?? [],
   ),
 })
 export type Draft = ReturnType<typeof draftOf>

@@ -50,7 +50,7 @@ export function PackageForm({
   const lastOffered = useRef<Offered[]>([])
   const read = (typed: Draft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
   const isTaken = (name: string) =>
-    packages.some(own => own.packageId !== packageId && isSameName(own.name, name.trim()))
+    packages.some(other => other.packageId !== packageId && isSameName(other.name, name.trim()))
   const { draft, set, field, problems, submit, action } = useForm<Draft, void>({
     blank: () => draftOf(pack),
     keptAs: `package ${pack?.packageId}`,
@@ -75,12 +75,12 @@ export function PackageForm({
     async () => (eventIds.length > 0 ? terminal.seasons.zones({ eventIds }) : undefined),
     eventIds.join(),
   )
-  const isLeftOver = (price: Offered) => !common.answer?.prices.some(own => fieldOf(own) === fieldOf(price))
+  const isLeftOver = (price: Offered) => !common.answer?.prices.some(candidate => fieldOf(candidate) === fieldOf(price))
   const offered: Offered[] = [
     ...new Map(
-      [...(common.answer?.prices ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(own => [
-        fieldOf(own),
-        own,
+      [...(common.answer?.prices ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(price => [
+        fieldOf(price),
+        price,
       ]),
     ).values(),
   ]
@@ -92,9 +92,9 @@ export function PackageForm({
     .flatMap(eventId => byId.get(eventId) ?? [])
     .map(date => dateName(date, timeZoneNow()))
   const dearer = offered.find(
-    own =>
-      own.singlesMinor &&
-      (typedPrice(draft.prices[fieldOf(own)]?.trim() ?? '', currency) ?? 0) > singlesOf(own),
+    price =>
+      price.singlesMinor &&
+      (typedPrice(draft.prices[fieldOf(price)]?.trim() ?? '', currency) ?? 0) > singlesOf(price),
   )
   return (
     <Page
@@ -137,8 +137,8 @@ export function PackageForm({
               options={[
                 { value: '', label: text.noneBefore },
                 ...packages
-                  .filter(own => own.packageId !== packageId)
-                  .map(own => ({ value: own.packageId, label: own.name })),
+                  .filter(other => other.packageId !== packageId)
+                  .map(other => ({ value: other.packageId, label: other.name })),
               ]}
             />
           </div>
@@ -154,14 +154,14 @@ export function PackageForm({
                   : text.noDates}
             </p>
             {pack?.renewsUntil && <p className="col-span-full text-warn">{text.renewalsKeepPrice}</p>}
-            {offered.map(own => {
-              const name = fieldOf(own)
+            {offered.map(price => {
+              const name = fieldOf(price)
               return (
                 <MoneyField
                   key={name}
                   {...{ name, currency }}
-                  label={`${named(own.zone)}, ${named(own.priceName)}`}
-                  hint={own.singlesMinor && formatMoney(singlesOf(own), currency)}
+                  label={`${named(price.zone)}, ${named(price.priceName)}`}
+                  hint={price.singlesMinor && formatMoney(singlesOf(price), currency)}
                   value={draft.prices[name] ?? ''}
                   error={problems[name]}
                   onValue={typed => set({ prices: { ...draft.prices, [name]: typed } })}

@@ -58,7 +58,7 @@ export function PackagePage({
     setOutdated(latest.current)
     return Promise.all([run(), onChanged()])
   }
-  const before = packages.find(own => own.packageId === pack.follows)
+  const before = packages.find(other => other.packageId === pack.follows)
   const remove = useAction(async () => {
     await terminal.seasons.remove({ packageId })
     navigate(packagesPath)
@@ -91,7 +91,7 @@ export function PackagePage({
         <FailureCallout state={remove.state} />
         {state.status === 'failed' && <Callout tone="danger" title={text.notCounted} />}
         {hasCancelled(pack) && <Callout tone="warn" title={words.hasCancelled} />}
-        {subscribers.some(own => own.lacks?.length) && <Callout tone="warn" title={text.someLack} />}
+        {subscribers.some(subscriber => subscriber.lacks?.length) && <Callout tone="warn" title={text.someLack} />}
         <Card className="shrink-0 overflow-hidden">
           <Table<{ of: Package; figures: SeasonFigures }>
             caption={pack.name}
@@ -129,7 +129,7 @@ export function PackagePage({
           <Table<Subscriber>
             caption={text.title}
             rows={subscribers}
-            rowKey={own => `${own.orderId} ${own.state} ${own.offer}`}
+            rowKey={subscriber => `${subscriber.orderId} ${subscriber.state} ${subscriber.offer}`}
             empty={answer ? text.none : ''}
             columns={[
               {
@@ -146,7 +146,7 @@ export function PackagePage({
               {
                 id: 'state',
                 title: text.state,
-                cell: own => stateText(own, { ...text, oddNight: seasonsText.sale.oddNight }),
+                cell: subscriber => stateText(subscriber, { ...text, oddNight: seasonsText.sale.oddNight }),
               },
             ]}
           />
@@ -177,7 +177,7 @@ const stateText = (
     hasDeposit && words.marks.deposit,
     hasBounced && words.marks.bounced,
     state === 'waiting' && !email && words.marks.noEmail,
-    ...[...new Set(otherSeats.map(own => own.eventStart).sort())].map(start =>
+    ...[...new Set(otherSeats.map(otherSeat => otherSeat.eventStart).sort())].map(start =>
       words.oddNight(
         shortDay(start, timeZoneNow()),
         otherSeats
@@ -198,15 +198,15 @@ const stateText = (
 const seatsText = ({ seats }: Subscriber) => seats.map(named).join('; ')
 
 function save({ name }: Package, subscribers: readonly Subscriber[]): void {
-  const rows = subscribers.map(own =>
+  const rows = subscribers.map(subscriber =>
     [
-      own.name ?? file.noName,
-      String(own.seats.length),
-      seatsText(own),
-      stateText(own, file),
-      own.email ?? '',
-      own.phone ?? '',
-      own.number ?? '',
+      subscriber.name ?? file.noName,
+      String(subscriber.seats.length),
+      seatsText(subscriber),
+      stateText(subscriber, file),
+      subscriber.email ?? '',
+      subscriber.phone ?? '',
+      subscriber.number ?? '',
     ].map(csvText),
   )
   const lines = [file.headings, ...rows]

@@ -55,14 +55,14 @@ export function PackagesPage({ packages }: { packages: Package[] }) {
               // An imported package has no prices.
               cell: ({ prices, currency }) =>
                 prices.length > 0 && (
-                  <Money minor={Math.min(...prices.map(own => own.priceMinor))} currency={currency} />
+                  <Money minor={Math.min(...prices.map(price => price.priceMinor))} currency={currency} />
                 ),
             },
             {
               id: 'state',
               title: text.state,
-              cell: own =>
-                hasCancelled(own) ? text.dateCancelled : own.isOnSale ? text.onSale : text.offSale,
+              cell: pack =>
+                hasCancelled(pack) ? text.dateCancelled : pack.isOnSale ? text.onSale : text.offSale,
             },
           ]}
         />

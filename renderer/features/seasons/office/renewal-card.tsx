@@ -120,9 +120,9 @@ function Exceptions({ outcome, titles }: { outcome: Renewed; titles: typeof text
     <>
       <Names
         title={titles.notRenewed}
-        rows={outcome.notRenewed.map(own => ({
-          ...own,
-          why: `${own.seats.map(named).join('; ')}: ${text.why[own.why]}${own.others > 0 ? `. ${text.others(own.others)}` : ''}`,
+        rows={outcome.notRenewed.map(subscriber => ({
+          ...subscriber,
+          why: `${subscriber.seats.map(named).join('; ')}: ${text.why[subscriber.why]}${subscriber.others > 0 ? `. ${text.others(subscriber.others)}` : ''}`,
         }))}
       />
       <Names title={titles.moved} rows={outcome.moved} />

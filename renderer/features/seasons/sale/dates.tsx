@@ -31,7 +31,7 @@ export function Dates({
       .map(({ eventId }, n) => [eventId, `Alt+${n + 1}`]),
   )
   function toggle(eventId: string) {
-    if (chosen.includes(eventId)) setDates(chosen.filter(own => own !== eventId))
+    if (chosen.includes(eventId)) setDates(chosen.filter(id => id !== eventId))
     else if (chosen.length < (choose ?? 0)) setDates([...chosen, eventId])
     else refuse(text.enoughDates)
   }

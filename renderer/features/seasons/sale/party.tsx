@@ -48,7 +48,7 @@ export function Party({
     wished.add(priceType, Number(times) || 1)
     setTimes('')
   }
-  const kinds = [...new Map(pack.prices.map(own => [own.priceType, own.priceName]))]
+  const kinds = [...new Map(pack.prices.map(price => [price.priceType, price.priceName]))]
   // A price type has the key that it has at the counter.
   const inKeyOrder = [...new Set([...listed, ...new Map(kinds).keys()])]
   const keyOf = (priceType: string) => priceKeys[inKeyOrder.indexOf(priceType)]
@@ -98,8 +98,8 @@ export function Party({
   })
   const money = (minor: number) => formatMoney(minor, pack.currency)
   const people = shown?.people ?? []
-  const totalMinor = sum(people.map(own => own.priceMinor))
-  const savedMinor = sum(people.map(own => own.singlesMinor)) - totalMinor
+  const totalMinor = sum(people.map(person => person.priceMinor))
+  const savedMinor = sum(people.map(person => person.singlesMinor)) - totalMinor
   const isTaken = hold.state.status === 'failed' && isRefusal(hold.state.failure, 'SEAT_TAKEN')
   return (
     <aside aria-label={text.people} className="flex min-h-0 flex-col border-line border-l bg-surface">

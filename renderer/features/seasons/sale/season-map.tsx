@@ -30,7 +30,7 @@ export function SeasonMap({
       return state === seatStates.all ? 'all' : state === seatStates.most ? 'most' : 'none'
     })
     // A seat that was clicked before any price stays marked.
-    for (const { areaId, slot } of shown?.people.map(own => own.seat) ?? (at ? [at] : [])) {
+    for (const { areaId, slot } of shown?.people.map(person => person.seat) ?? (at ? [at] : [])) {
       const index = slot === undefined ? undefined : seatAt(plan, { areaId, slot })
       if (index !== undefined) all[index] = 'chosen'
     }

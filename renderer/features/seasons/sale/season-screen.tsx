@@ -28,7 +28,7 @@ export function SeasonScreen() {
   const byId = useEvents(events => events.byId)
   const isAhead = ({ eventIds, choose = eventIds.length }: Package) =>
     eventIds.filter(eventId => byId.has(eventId)).length >= choose
-  const packages = answer?.packages.filter(own => own.isOnSale && isAhead(own)) ?? []
+  const packages = answer?.packages.filter(pack => pack.isOnSale && isAhead(pack)) ?? []
   const [chosenId, choose] = useState<string>()
   const pack = packages.find(({ packageId }) => packageId === chosenId) ?? packages[0]
   const leave = () => navigate('/counter')
@@ -57,20 +57,20 @@ export function SeasonScreen() {
         </h1>
       </header>
       <ul aria-label={text.packages}>
-        {packages.map(own => (
-          <li key={own.packageId} className="border-line border-t">
+        {packages.map(candidate => (
+          <li key={candidate.packageId} className="border-line border-t">
             <button
               type="button"
-              aria-pressed={own === pack}
-              onClick={() => choose(own.packageId)}
+              aria-pressed={candidate === pack}
+              onClick={() => choose(candidate.packageId)}
               className={classes(
                 'flex w-full items-center gap-2 px-3 py-1.5 text-left -outline-offset-2',
-                own === pack ? 'bg-accent-soft' : 'hover:bg-hover',
+                candidate === pack ? 'bg-accent-soft' : 'hover:bg-hover',
               )}
             >
               <span className="min-w-0">
-                <span className="wrap-anywhere block text-label">{named(own.name)}</span>
-                <span className="block text-ink-soft text-meta">{datesText(own)}</span>
+                <span className="wrap-anywhere block text-label">{named(candidate.name)}</span>
+                <span className="block text-ink-soft text-meta">{datesText(candidate)}</span>
               </span>
             </button>
           </li>

@@ -52,7 +52,7 @@ export function useRequest(pack: Package) {
       ...request,
       at,
       zone: undefined,
-      priceTypes: priceTypes[0] ? priceTypes : pack.prices.slice(0, 1).map(own => own.priceType),
+      priceTypes: priceTypes[0] ? priceTypes : pack.prices.slice(0, 1).map(price => price.priceType),
     }
     const answer = await terminal.seasons
       .propose(asked)
@@ -60,7 +60,7 @@ export function useRequest(pack: Package) {
     if (isRefusal(answer.failure, 'SEASON_REFUSED') && answer.failure.data.reason === 'no-seats')
       return refuse(text.notThere(asked.priceTypes.length))
     const { seat } =
-      answer.people.find(own => own.seat.areaId === at?.areaId && own.seat.slot === at.slot) ?? {}
+      answer.people.find(person => person.seat.areaId === at?.areaId && person.seat.slot === at.slot) ?? {}
     change({ at: at && { ...at, name: seat && seatName(seat) }, zone: undefined })
   }
   return {

@@ -36,13 +36,13 @@ export function BillLines({ bill }: { bill: Bill }) {
 }
 
 const seasonDatesIn = (line: BillLine) =>
-  (line.kind === 'seat' ? [line.seat] : line.held).filter(own => own.season)
+  (line.kind === 'seat' ? [line.seat] : line.held).filter(ticket => ticket.season)
 
 function GoodsLines({ bill: { goods, totalMinor, currency = '' } }: { bill: Bill }) {
   return (
     <ul className="divide-y divide-line border-line border-t">
       {[false, true]
-        .flatMap(isChange => goodsRows(goods.filter(own => isChange === 'changeOfMinor' in own)))
+        .flatMap(isChange => goodsRows(goods.filter(item => isChange === 'changeOfMinor' in item)))
         .map(({ line, count, sumMinor }) => {
           const { changeOfMinor: cashMinor } = line
           const isStale = cashMinor !== undefined && cashMinor !== totalMinor
@@ -107,7 +107,7 @@ function TicketLines({ bill }: { bill: Bill }) {
 
 /** Memoized: a basket may have hundreds of seats, and every click adds one. */
 const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; currency: string }) {
-  const isGoing = useTill(state => state.asked.some(own => own.doing === 'drop' && isSamePlace(own, seat)))
+  const isGoing = useTill(state => state.asked.some(request => request.doing === 'drop' && isSamePlace(request, seat)))
   const isChosen = useDesk(({ line }) => line !== undefined && isSamePlace(line, seat))
   return (
     <Line
@@ -129,7 +129,7 @@ const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; 
 function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; currency: string }) {
   const { of, count, held } = line
   const nowMinor = useListedMinor(of)
-  const isChosen = useDesk(({ line: chosen }) => held.some(own => chosen && isSamePlace(own, chosen)))
+  const isChosen = useDesk(({ line: chosen }) => held.some(place => chosen && isSamePlace(place, chosen)))
   // Held tickets keep their price. Picked tickets keep the quoted price until the customer accepts a new one.
   const isOld = held.length === 0 && nowMinor !== undefined && nowMinor !== of.priceMinor
   const money = (minor: number) => formatMoney(minor, currency)

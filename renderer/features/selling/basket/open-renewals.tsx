@@ -21,7 +21,7 @@ export function OpenRenewals({ lines }: { lines: readonly TicketLine[] }) {
   )
   const open = answer?.rows.find(
     ({ status, seasons }) =>
-      status === 'reserved' && seasons?.some(own => lines.some(({ season }) => season?.name === own.name)),
+      status === 'reserved' && seasons?.some(candidate => lines.some(({ season }) => season?.name === candidate.name)),
   )
   if (!open || answer?.username !== username) return null
   return (

@@ -21,7 +21,7 @@ export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency
   const tickets = seasonTicketsIn(lines)
   const timeZone = useTimeZone()
   const headingOf = (dates: Dates) =>
-    `${seasonNameOf(dates[0])} · ${dates.length > namedDates ? seasonsText.fixed(dates.length) : dates.map(own => shortDay(own.eventStart, timeZone)).join(', ')}`
+    `${seasonNameOf(dates[0])} · ${dates.length > namedDates ? seasonsText.fixed(dates.length) : dates.map(date => shortDay(date.eventStart, timeZone)).join(', ')}`
   const packages = [...new Set(tickets.map(headingOf))].map(heading => (
     <div key={heading}>
       <h3 className="wrap-anywhere border-line border-y bg-sunken px-4 py-0.5 font-[550] text-ink-soft text-meta">
@@ -49,7 +49,7 @@ type Dates = [TicketLine, ...TicketLine[]]
 function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
   const timeZone = useTimeZone()
   const usual = usualSeatOf(dates) ?? dates[0]
-  const isChosen = useDesk(({ line }) => line !== undefined && dates.some(own => isSamePlace(own, line)))
+  const isChosen = useDesk(({ line }) => line !== undefined && dates.some(date => isSamePlace(date, line)))
   const price = named(usual.season?.priceName ?? usual.priceName)
   return (
     <>
@@ -65,12 +65,12 @@ function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
         {...{ currency, isChosen }}
       />
       {dates
-        .filter(own => seatName(own) !== seatName(usual))
-        .map(own => (
-          <li key={own.eventId} className="py-0.5 pr-2 pl-12 text-meta text-warn">
+        .filter(date => seatName(date) !== seatName(usual))
+        .map(date => (
+          <li key={date.eventId} className="py-0.5 pr-2 pl-12 text-meta text-warn">
             {seasonsText.sale.oddNight(
-              shortDay(own.eventStart, timeZone),
-              `${named(own.placeLabel)} · ${whereInWords(own)}`,
+              shortDay(date.eventStart, timeZone),
+              `${named(date.placeLabel)} · ${whereInWords(date)}`,
             )}
           </li>
         ))}

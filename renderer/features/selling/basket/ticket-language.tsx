@@ -18,8 +18,8 @@ export function nextTicketLanguage(): void {
 }
 
 /** Gives the tickets a customer's own language, if they have one. */
-export function takeLanguageOf(own: string | undefined): void {
-  const language = knownLanguage(own)
+export function takeLanguageOf(preferred: string | undefined): void {
+  const language = knownLanguage(preferred)
   if (language) useTill.setState({ language })
 }
 

@@ -35,10 +35,10 @@ export function leftCounter(plan: Plan, types: readonly TicketType[]) {
       ? [...seats].flatMap((seat, slot) => (isUnsold[plan.zone[seat] ?? -1] ? slot : []))
       : []
   const unsold = new Map(plan.areas.map(({ areaId, indexOfSlot }) => [areaId, unsoldAmong(indexOfSlot)]))
-  const leftIn = (own: InventoryArea) => {
-    const slots = wholeAreas.includes(own.area.areaId) ? [] : unsold.get(own.area.areaId)
+  const leftIn = (entry: InventoryArea) => {
+    const slots = wholeAreas.includes(entry.area.areaId) ? [] : unsold.get(entry.area.areaId)
     if (!slots) return 0
-    return placesIn([own], slotState.free) - slots.filter(slot => own.states[slot] === slotState.free).length
+    return placesIn([entry], slotState.free) - slots.filter(slot => entry.states[slot] === slotState.free).length
   }
-  return (areas: readonly InventoryArea[]): number => areas.reduce((sum, own) => sum + leftIn(own), 0)
+  return (areas: readonly InventoryArea[]): number => areas.reduce((sum, area) => sum + leftIn(area), 0)
 }

@@ -31,7 +31,7 @@ export function PriceSteppers({
   const canSell = useSelling().is === 'possible' && isOpen
   const held = useCurrentBasket()?.lines ?? []
   const picked = picks.reduce(
-    (sum, own) => (own.eventId === eventId && own.ticketType === type.type ? sum + own.count : sum),
+    (sum, pick) => (pick.eventId === eventId && pick.ticketType === type.type ? sum + pick.count : sum),
     0,
   )
   return (
@@ -40,7 +40,7 @@ export function PriceSteppers({
         const { priceType, name, priceMinor, party = 1 } = price
         const kind = { eventId, ticketType: type.type, priceType }
         const count =
-          picks.reduce((sum, own) => (sameKind(own, kind) ? sum + own.count : sum), 0) +
+          picks.reduce((sum, pick) => (sameKind(pick, kind) ? sum + pick.count : sum), 0) +
           held.filter(line => sameKind(line, kind)).length
         return (
           <fieldset key={priceType} aria-label={named(name)} className="min-w-0">

@@ -45,7 +45,7 @@ export function changeToKeep(typed: string, { totalMinor, currency = '', exchang
  */
 export function keepChange(): void {
   const { typed } = useDesk.getState()
-  const before = useTill.getState().goods.find(own => own.changeOfMinor)
+  const before = useTill.getState().goods.find(item => item.changeOfMinor)
   const currency = currentBill().currency ?? useTerminal.getState().welcome?.goods?.currency ?? ''
   if (before && typed !== '' && typedMinor(typed, currency) !== currentBill().totalMinor)
     takeGoodsAway(before)
@@ -64,7 +64,7 @@ export function addGoods(more: readonly Piece[]): void {
   closeTool()
   const goods = [...useTill.getState().goods, ...more]
   const { currency } = currentBill()
-  if (currency && more.some(own => own.currency !== currency))
+  if (currency && more.some(item => item.currency !== currency))
     notify(noticeOf({ failure: new Refusal('ONE_CURRENCY', {}), lines: [] }))
   else if (goods.length > goodsLimits.pieces || goods.filter(({ code }) => code).length > goodsLimits.gifts)
     notify({ tone: 'warn', ...basketText.goods.tooMany(goodsLimits.pieces, goodsLimits.gifts) })

@@ -93,7 +93,7 @@ async function freeCode(code: string): Promise<string> {
   const known = await terminal.codes.gift({ code }).catch((failure: unknown) => {
     if (!isRefusal(failure, 'NOT_FOUND')) throw failure
   })
-  const isInBasket = useTill.getState().goods.some(own => joined(own.code ?? '') === joined(code))
+  const isInBasket = useTill.getState().goods.some(item => joined(item.code ?? '') === joined(code))
   if (isInBasket || (known && known.state !== 'cancelled')) throw new Refusal('CODE_TAKEN', { code })
   return known?.code ?? code
 }

@@ -27,7 +27,7 @@ export function commandOf(press: KeyPress, focus: FocusPlace): Command | undefin
 
 /** The row of a command. */
 export function rowOf(does: CommandName): KeyRow & { does: CommandName } {
-  const row = rows.find(own => own.does === does)
+  const row = rows.find(row => row.does === does)
   if (!row) throw new Error(`No key does ${does}`)
   return row
 }

@@ -181,7 +181,7 @@ function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
 
 /** The key hints while a seat in the basket is chosen. */
 function WhatLineBecomes({ line }: { line: PlaceId }) {
-  const seat = useCurrentBasket()?.lines.find(own => isSamePlace(own, line))
+  const seat = useCurrentBasket()?.lines.find(candidate => isSamePlace(candidate, line))
   const { keys } = counterText
   return (
     <>

@@ -53,7 +53,7 @@ export function MorePrices({ choice }: { choice: Choice<InventoryFacts> }) {
   const field = useRef<HTMLInputElement>(null)
   useLayoutEffect(() => field.current?.focus(), [])
   const takeByDigit = (event: KeyboardEvent) => {
-    const key = /^\d$/.test(event.key) ? found.find(own => capOf(own) === event.key) : undefined
+    const key = /^\d$/.test(event.key) ? found.find(price => capOf(price) === event.key) : undefined
     if (key) event.preventDefault()
     take(key)
   }
@@ -68,7 +68,7 @@ export function MorePrices({ choice }: { choice: Choice<InventoryFacts> }) {
     >
       <div className="max-h-66 overflow-y-auto">
         {found.map((key, n) => {
-          const price = choice.chosen?.type.prices.find(own => own.priceType === key.priceType)
+          const price = choice.chosen?.type.prices.find(price => price.priceType === key.priceType)
           return (
             <button
               key={key.priceType}

@@ -34,7 +34,7 @@ export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
     >
       {isMorePrices && <MorePrices choice={choice} />}
       {keys.slice(0, keys.findLastIndex(key => key.isSold) + 1).map(({ priceType, name }, index) => {
-        const price = choice.chosen?.type.prices.find(own => own.priceType === priceType)
+        const price = choice.chosen?.type.prices.find(price => price.priceType === priceType)
         const count = counts.get(priceType) ?? 0
         const isMarked = isOpen && canSell && count > 0
         return (

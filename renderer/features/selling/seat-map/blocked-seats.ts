@@ -38,7 +38,7 @@ export function askAboutBlocked(
   const session = useSession.getState()
   const role = session.status === 'signed-in' ? session.user.role : undefined
   const isManager = mayCall('manager', role)
-  const isLocked = words.some(own => own.isLocked)
+  const isLocked = words.some(word => word.isLocked)
   const isAllowed = indexes.every(index =>
     maySell(ruleOf(holdRules, blockOf(board, index) ?? { kind: 'other' }), role),
   )

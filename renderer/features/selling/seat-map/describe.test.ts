@@ -26,11 +26,11 @@ const offer = {
 
 function facts(more: Partial<SeatFacts> = {}, blocks?: InventoryArea['blocks']): SeatFacts {
   const plan = planOf([{ areaId: 'Stalls', section: stalls }], [])
-  const areas = [{ ...hallArea(stalls, '.hhrsb'), holders: { 1: 'T02', 2: 'T03' } }].map(own => ({
-    ...own,
+  const areas = [{ ...hallArea(stalls, '.hhrsb'), holders: { 1: 'T02', 2: 'T03' } }].map(area => ({
+    ...area,
     ...(blocks && { blocks }),
   }))
-  const zonesOnSale = new Set(more.offers?.some(own => own.whyNot) ? [] : ['A'])
+  const zonesOnSale = new Set(more.offers?.some(offer => offer.whyNot) ? [] : ['A'])
   const board = createBoard(plan)
   board.update({ areas, ours: [], asked: [], unknown: [], zonesOnSale })
   return {

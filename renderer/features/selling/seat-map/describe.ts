@@ -90,7 +90,7 @@ function whyNotOnSale(facts: SeatFacts, index: number): string {
     return marksOf(facts.board.plan, index).insteadOf ? text.seatsStay : text.takenOut
   const zoneId = zoneOf(facts, index)
   const whyNot = offerForZone(facts.offers, zoneId)?.whyNot
-  const zone = facts.zones?.find(own => own.zoneId === zoneId)
+  const zone = facts.zones?.find(zone => zone.zoneId === zoneId)
   return whyNot ? counterText.whyNot[whyNot] : zone ? text.noTicket(named(zone.name)) : text.notOnSale
 }
 

@@ -17,10 +17,10 @@ export const RowPicker = memo(function RowPicker({
 }) {
   const area = plan.rows[row]?.area ?? 0
   const rows = useMemo(
-    () => plan.rows.flatMap((own, index) => (own.area === area ? [{ label: own.label, index }] : [])),
+    () => plan.rows.flatMap((row, index) => (row.area === area ? [{ label: row.label, index }] : [])),
     [plan, area],
   )
-  const toSection = (section: number) => onRow(plan.rows.findIndex(own => own.area === section))
+  const toSection = (section: number) => onRow(plan.rows.findIndex(row => row.area === section))
   return (
     <div className="sr-only focus-within:not-sr-only focus-within:absolute focus-within:top-2 focus-within:left-3 focus-within:z-1 focus-within:flex focus-within:gap-2 focus-within:rounded-control focus-within:bg-surface focus-within:p-2 focus-within:shadow-floating">
       <label>

@@ -105,7 +105,7 @@ function seatsOfRows(plan: Plan, text: string, rows = plan.rows): number[][] {
   const [first = [], ...others] = rangesOf(text).map(range => seatsIn(plan, rows, range))
   const sectionOf = ([index = 0]: number[]) => areaOf(plan, index).areaId
   return first.flatMap(seats => {
-    const more = others.map(found => found.find(own => sectionOf(own) === sectionOf(seats)) ?? [])
-    return more.some(own => own.length === 0) ? [] : [[...new Set([...seats, ...more.flat()])]]
+    const more = others.map(found => found.find(candidate => sectionOf(candidate) === sectionOf(seats)) ?? [])
+    return more.some(range => range.length === 0) ? [] : [[...new Set([...seats, ...more.flat()])]]
   })
 }

@@ -71,7 +71,7 @@ export function SeatMap(props: SeatMapProps) {
   const { plan, grid, board, zoneColours, describe, onToggle, onTake, hasUnknown } = props
   const filter = useMapFilter(state => state.filter)
   const drawing = useMemo(() => drawingOf({ board, zoneColours, filter }), [board, zoneColours, filter])
-  const layOut = useCallback((own: Size) => layOutWithLegend(plan, grid, own, hasTouch()), [plan, grid])
+  const layOut = useCallback((size: Size) => layOutWithLegend(plan, grid, size, hasTouch()), [plan, grid])
   const { boxRef, overRef, view, camera, layout, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(() => middleSeat(plan, grid))

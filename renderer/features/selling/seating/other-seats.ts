@@ -35,7 +35,7 @@ export function nextSeats(
   const isChoice = next !== undefined && best !== undefined && next.patches <= best.patches
   if (isChoice) return { places: placesOf(inventory, next), passed: [...passed, places] }
   const first = best ? placesOf(inventory, best) : places
-  const isOther = first.some(own => !places.some(other => isSamePlace(own, other)))
+  const isOther = first.some(place => !places.some(other => isSamePlace(place, other)))
   return isOther ? { places: [...first], passed: [] } : undefined
 }
 
@@ -43,7 +43,7 @@ export function nextSeats(
 export function seatsBefore(inventory: PlannedInventory, { passed }: Party): OtherSeats | undefined {
   const parts = seatedParts(inventory, [])
   const at = passed.findLastIndex(places =>
-    places.every(own => parts.some(({ areaId, isFree }) => areaId === own.areaId && isFree(own.slot))),
+    places.every(place => parts.some(({ areaId, isFree }) => areaId === place.areaId && isFree(place.slot))),
   )
   const places = passed[at]
   return places && { places: [...places], passed: passed.slice(0, at) }

@@ -28,9 +28,9 @@ export function groupOf(
 }
 
 /** The arrangement of `seats`. `own`: the customer's places, which count as free. */
-export function seatingIn(inventory: PlannedInventory, own: readonly PlaceId[], seats = own): Seating {
+export function seatingIn(inventory: PlannedInventory, ownPlaces: readonly PlaceId[], seats = ownPlaces): Seating {
   const areas = new Set(seats.map(({ areaId }) => areaId))
-  const parts = seatedParts(inventory, own).filter(({ areaId }) => areas.has(areaId))
+  const parts = seatedParts(inventory, ownPlaces).filter(({ areaId }) => areas.has(areaId))
   return seatingOf(parts, seats)
 }
 

@@ -34,7 +34,7 @@ let lastGroup: Group | undefined
 /** How many seats the keys have asked for or hold together. */
 export function groupSize(): number {
   const { group, gathering, asking } = useDesk.getState()
-  const wished = [...asking, gathering].reduce((sum, own) => sum + (own?.priceTypes.length ?? 0), 0)
+  const wished = [...asking, gathering].reduce((sum, request) => sum + (request?.priceTypes.length ?? 0), 0)
   return groupLines(group).length + wished
 }
 
@@ -81,7 +81,7 @@ export function takeSeatAway({ inventory }: Choice, priceType: string): void {
   const { gathering } = useDesk.getState()
   if (gathering?.priceTypes.includes(priceType)) {
     const party = listedPrice({ ...gathering, priceType }, inventory.ticketTypes)?.party ?? 1
-    const gone = gathering.priceTypes.flatMap((own, at) => (own === priceType ? [at] : [])).slice(-party)
+    const gone = gathering.priceTypes.flatMap((candidate, at) => (candidate === priceType ? [at] : [])).slice(-party)
     const priceTypes = gathering.priceTypes.filter((_, at) => !gone.includes(at))
     useDesk.setState({ gathering: priceTypes.length > 0 ? { ...gathering, priceTypes } : undefined })
     return
@@ -197,7 +197,7 @@ function chose(group: Group) {
 }
 
 function answered(gathering: Gathering) {
-  useDesk.setState(({ asking }) => ({ asking: asking.filter(own => own !== gathering) }))
+  useDesk.setState(({ asking }) => ({ asking: asking.filter(request => request !== gathering) }))
 }
 
 async function hold(gathering: Gathering, asked: Choice | undefined) {
@@ -236,7 +236,7 @@ async function clicksShown(): Promise<void> {
   const isInBasket = (baskets: BasketsState['byId']) => {
     const { asked, basketId = '' } = useTill.getState()
     const lines = baskets.get(basketId)?.lines ?? []
-    return asked.every(own => own.doing === 'drop' || lines.some(line => isSamePlace(line, own)))
+    return asked.every(request => request.doing === 'drop' || lines.some(line => isSamePlace(line, request)))
   }
   await whenShown(isInBasket, () => {}).shown()
 }
@@ -248,7 +248,7 @@ async function holdBest(
   isShown: (basket: Basket) => Promise<void> = basketShown,
 ) {
   const { eventId, ticketType, priceTypes, accessible } = request
-  const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(own => isSamePlace(own, line)))
+  const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(place => isSamePlace(place, line)))
   const hasParty = priceTypes.some(
     priceType => listedPrice({ ...request, priceType }, inventory.ticketTypes)?.party,
   )
@@ -262,7 +262,7 @@ async function holdBest(
   }
   await places.exchange([want], instead, async basket => {
     await isShown(basket)
-    const seats = basket.lines.filter(line => isNumbered(line) && !kept.some(own => isSamePlace(own, line)))
+    const seats = basket.lines.filter(line => isNumbered(line) && !kept.some(place => isSamePlace(place, line)))
     chose(groupOf(inventory, ticketType, accessible, seats))
   })
 }
@@ -289,7 +289,7 @@ async function giveBack(inventory: PlannedInventory, priceType: string) {
     )
   else await places.drop([drop])
   const gone = becomes ? [drop] : partyOf(all, all.find(line => isSamePlace(line, drop)) ?? drop)
-  const left = chosen.filter(line => !gone.some(own => isSamePlace(own, line)))
+  const left = chosen.filter(line => !gone.some(place => isSamePlace(place, line)))
   if (group && left.length < chosen.length)
     useDesk.setState({
       group: left.length > 0 ? groupOf(inventory, group.ticketType, group.accessible, left) : undefined,

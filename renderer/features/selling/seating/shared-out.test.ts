@@ -6,7 +6,7 @@ const of = (count: number, priceType: string) => Array<string>(count).fill(price
 it('has three teachers sit among forty children, and not at one end', () => {
   const seats = sharedOut([...of(40, 'child'), ...of(3, 'adult')])
   expect(seats).toHaveLength(43)
-  expect(seats.flatMap((own, n) => (own === 'adult' ? [n] : []))).toEqual([7, 21, 35])
+  expect(seats.flatMap((seat, n) => (seat === 'adult' ? [n] : []))).toEqual([7, 21, 35])
 })
 
 it('leaves a family as its keys were pressed', () => {

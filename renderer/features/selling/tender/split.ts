@@ -32,7 +32,7 @@ const mostParts = 10
 
 /** What is left to pay. */
 export function dueMinor(parts: readonly Part[], totalMinor: number): number {
-  return totalMinor - parts.reduce((sum, own) => sum + own.amountMinor, 0)
+  return totalMinor - parts.reduce((sum, part) => sum + part.amountMinor, 0)
 }
 
 /**
@@ -41,13 +41,13 @@ export function dueMinor(parts: readonly Part[], totalMinor: number): number {
  */
 export function fitted(parts: readonly Part[], totalMinor: number, currency = ''): Part[] {
   let leftMinor = totalMinor
-  return parts.map(own => {
-    const mostMinor = own.method === 'cash' ? own.tenderedMinor : own.amountMinor
-    const coversAll = mostMinor >= (own.method === 'cash' ? inCash(leftMinor, currency) : leftMinor)
+  return parts.map(part => {
+    const mostMinor = part.method === 'cash' ? part.tenderedMinor : part.amountMinor
+    const coversAll = mostMinor >= (part.method === 'cash' ? inCash(leftMinor, currency) : leftMinor)
     const paysMinor =
-      leftMinor <= 0 ? own.amountMinor : coversAll ? leftMinor : Math.min(mostMinor, leftMinor)
+      leftMinor <= 0 ? part.amountMinor : coversAll ? leftMinor : Math.min(mostMinor, leftMinor)
     leftMinor -= paysMinor
-    return { ...own, amountMinor: paysMinor }
+    return { ...part, amountMinor: paysMinor }
   })
 }
 
@@ -59,7 +59,7 @@ export function withCashHanded(
 ): Part[] | undefined {
   const last = parts.findLast(({ method }) => method === 'cash')
   if (!last || tenderedMinor < inCash(last.amountMinor, currency)) return undefined
-  return parts.map(own => (own === last ? { ...own, tenderedMinor } : own))
+  return parts.map(part => (part === last ? { ...part, tenderedMinor } : part))
 }
 
 /** Adds cash that replaces a declined card. The change that the cashier still holds counts as handed over for it. */
@@ -69,10 +69,10 @@ export function withCashInstead(
   currency = '',
 ): Part[] {
   const { changeMinor } = cashOf(parts, currency)
-  const rest = parts.map(own =>
-    own.method === 'cash'
-      ? { ...own, tenderedMinor: Math.min(own.tenderedMinor, inCash(own.amountMinor, currency)) }
-      : own,
+  const rest = parts.map(part =>
+    part.method === 'cash'
+      ? { ...part, tenderedMinor: Math.min(part.tenderedMinor, inCash(part.amountMinor, currency)) }
+      : part,
   )
   return [...rest, { ...cash, tenderedMinor: cash.tenderedMinor + changeMinor }]
 }
@@ -82,10 +82,10 @@ export function withCashInstead(
  * and no larger note was typed for it, nothing more is handed over.
  */
 export function withSpare(parts: readonly Part[], spareMinor: number, currency = '') {
-  const last = parts.findLast(own => own.method === 'cash')
+  const last = parts.findLast(part => part.method === 'cash')
   const isCovered = last && last.tenderedMinor <= Math.min(spareMinor, inCash(last.amountMinor, currency))
   return {
-    parts: parts.map(own => (isCovered && own === last ? { ...last, tenderedMinor: 0 } : own)),
+    parts: parts.map(part => (isCovered && part === last ? { ...last, tenderedMinor: 0 } : part)),
     changeMinor: cashOf(parts, currency).changeMinor + spareMinor - (isCovered ? last.tenderedMinor : 0),
   }
 }
@@ -95,12 +95,12 @@ export function cashOf(
   parts: readonly Part[],
   currency = '',
 ): { tenderedMinor: number; changeMinor: number } {
-  const cash = parts.filter(own => own.method === 'cash')
-  const tenderedMinor = cash.reduce((sum, own) => sum + own.tenderedMinor, 0)
+  const cash = parts.filter(part => part.method === 'cash')
+  const tenderedMinor = cash.reduce((sum, part) => sum + part.tenderedMinor, 0)
   return {
     tenderedMinor,
     changeMinor: cash.reduce(
-      (sum, own) => sum + Math.max(0, own.tenderedMinor - inCash(own.amountMinor, currency)),
+      (sum, part) => sum + Math.max(0, part.tenderedMinor - inCash(part.amountMinor, currency)),
       0,
     ),
   }
@@ -149,7 +149,7 @@ export function withPart(
     return { parts: [...parts, { method, amountMinor: wanted, ...(reference && { reference }) }] }
   }
   const { code, balanceMinor } = further.gift
-  if (parts.some(own => own.method === 'gift' && own.code === code)) return { refused: 'gift-twice' }
+  if (parts.some(part => part.method === 'gift' && part.code === code)) return { refused: 'gift-twice' }
   if (balanceMinor <= 0) return { refused: 'gift-empty' }
   const paysMinor = Math.min(wanted, left, balanceMinor)
   return { parts: [...parts, { method: 'gift', amountMinor: paysMinor, code, balanceMinor }] }
@@ -157,13 +157,13 @@ export function withPart(
 
 /** Converts `parts` to the terminal's format. Of several cash parts, the last one carries the change. */
 export function tendersOf(parts: readonly Part[]) {
-  return parts.map(own => {
-    if (own.method === 'gift')
-      return { method: 'gift' as const, amountMinor: own.amountMinor, code: own.code }
-    return own
+  return parts.map(part => {
+    if (part.method === 'gift')
+      return { method: 'gift' as const, amountMinor: part.amountMinor, code: part.code }
+    return part
   })
 }
 
 /** The same for a basket, whose panel offers no transfer. */
 export const counterTendersOf = (parts: readonly Part[]) =>
-  tendersOf(parts).filter(own => own.method !== 'transfer')
+  tendersOf(parts).filter(tender => tender.method !== 'transfer')

@@ -14,8 +14,8 @@ const useUnsaved = unsavedDrafts(isChanged)
 export function useDraft<T>(card: string, now: T) {
   const [kept, change] = useUnsaved(card)
   // A change that was taken back holds nothing fast.
-  const pending = (own: Edited<unknown> | undefined) =>
-    own && isChanged(own) ? (own as Edited<T>) : undefined
+  const pending = (edit: Edited<unknown> | undefined) =>
+    edit && isChanged(edit) ? (edit as Edited<T>) : undefined
   const edited = pending(kept)
   return {
     draft: edited?.wanted ?? now,

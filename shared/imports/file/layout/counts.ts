@@ -9,7 +9,7 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 /** How many tickets a row seems to have. Several seats count as two. */
 function ticketsIn(table: Matched, { cells }: Line): number {
   const counts = columnsOf(table, 'quantity', 'people').map(
-    n => Number(cells[n]) || sum(partyIn(cells[n]).map(own => own.count)),
+    n => Number(cells[n]) || sum(partyIn(cells[n]).map(group => group.count)),
   )
   return sum(counts) || (columnsOf(table, 'seat').some(n => /\d\D+\d/.test(cells[n] ?? '')) ? 2 : 1)
 }

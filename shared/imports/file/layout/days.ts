@@ -9,7 +9,7 @@ function inYearUpTo(first: string, last: string): string {
   const end = dayIn(last, 'day-first') ?? ''
   const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
   return (
-    years.flatMap(year => withYear(first, year) ?? []).find(own => (dayIn(own, 'day-first') ?? '') <= end) ??
+    years.flatMap(year => withYear(first, year) ?? []).find(date => (dayIn(date, 'day-first') ?? '') <= end) ??
     first
   )
 }
@@ -34,7 +34,7 @@ function daysIn(cell: string): { start: string; end?: string }[] {
     .replace(monthFirst, '$2 $1$3')
     .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
     .split(betweenDays)
-    .map(own => own.split(betweenEnds))
+    .map(range => range.split(betweenEnds))
   // The last day has the month, so they are read backwards.
   let later: string | undefined
   for (const ends of listed.toReversed())
@@ -50,13 +50,13 @@ function daysIn(cell: string): { start: string; end?: string }[] {
 function pairsIn(row: Line, dayAt: number, timeAt: number, reading: Reading): [number, string][][] {
   const [day = '', time = ''] = [row.cells[dayAt], row.cells[timeAt]]
   const [days, times] = [day ? daysIn(day) : [], time.split(/ ?[/,&;] ?| and /)]
-  const starts = times.map(own => timeIn(own) ?? '')
+  const starts = times.map(time => timeIn(time) ?? '')
   const mayBePaired =
     days.length > 1 &&
     days.length === times.length &&
-    days.every(own => !own.end) &&
-    times.every(own => /^(\d|noon)/i.test(own)) &&
-    (time.includes('/') || starts.some((own, n) => own && own <= (starts[n - 1] ?? '')))
+    days.every(day => !day.end) &&
+    times.every(time => /^(\d|noon)/i.test(time)) &&
+    (time.includes('/') || starts.some((start, n) => start && start <= (starts[n - 1] ?? '')))
   return mayBePaired && reading.ask('paired', `${day}, ${time}`) === 'pairs'
     ? days.map(({ start }, n) => [
         [dayAt, start],

@@ -13,13 +13,13 @@ it('asks what an unread column says against a ticket, unless its row is cancelle
     ['status:valid:-no', 'open'],
   ])
   const { entries } = readTickets(lines, { status: 'cancelled' })
-  expect(entries.filter(own => own.state === 'paid').map(own => own.order.number)).toEqual(['K1'])
+  expect(entries.filter(entry => entry.state === 'paid').map(entry => entry.order.number)).toEqual(['K1'])
 })
 
 it('asks about a mark under a heading that may block a gift card or a customer', () => {
   const cards = 'Gift card,Balance,Frozen\n6001,20,No\n6002,20,Yes\n'
   expect(read(cards).asked).toMatchObject({ 'code-status:frozen': 'open' })
-  expect(read(cards, { 'code-status': 'cancelled' }).entries.map(own => 'isCancelled' in own)).toEqual([
+  expect(read(cards, { 'code-status': 'cancelled' }).entries.map(entry => 'isCancelled' in entry)).toEqual([
     false,
     true,
   ])

@@ -84,7 +84,7 @@ const ofTitle =
 function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
   const words = folded(cell)
   const left = (text: string) =>
-    [titles, against].reduce((rest, own) => rest.replace(new RegExp(own, 'g'), ''), text)
+    [titles, against].reduce((rest, pattern) => rest.replace(new RegExp(pattern, 'g'), ''), text)
   return [words, words.replace(ofTitle, '').trim()].some(
     text => left(text) !== text && left(text).replace(ofTitle, '').trim() === '',
   )
@@ -154,10 +154,10 @@ export function withDoubtsSettled(
 ): Matched {
   const { against, inFavour, question, field, cells: cellOf } = doubts[kind]
   // A code and a performance keep no note, and a performance's type only sorts it.
-  const isRead = (own: string) =>
-    own && own !== 'type' && !(own === 'notes' && (question === 'code-status' || kind === 'events'))
-  const unread = table.match.flatMap((own, n) => {
-    if (isRead(own)) return []
+  const isRead = (matched: string) =>
+    matched && matched !== 'type' && !(matched === 'notes' && (question === 'code-status' || kind === 'events'))
+  const unread = table.match.flatMap((matched, n) => {
+    if (isRead(matched)) return []
     const heading = table.headings[n] ?? ''
     const isTicked =
       inFavour.test(plain(heading)) &&

@@ -19,7 +19,7 @@ export function withNewValues(kind: Kind, table: Matched): Matched {
       row,
       columns.flatMap(({ n, all }) => {
         const cell = row.cells[n]
-        return cell ? all.map((own, at) => [own, at === 0 ? cell : ''] as const) : []
+        return cell ? all.map((heading, at) => [heading, at === 0 ? cell : ''] as const) : []
       }),
     )
   return columns.length > 0 ? { ...table, rows: table.rows.map(replaced) } : table

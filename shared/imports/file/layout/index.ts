@@ -62,19 +62,19 @@ export function asPlainRows(
     withTicksWorded,
     withDaysOfUse,
     withoutDayNumbers,
-    own => withNewValues(kind, own),
+    current => withNewValues(kind, current),
     withoutCents,
     withCurrency,
     withDateTogether,
-    own => withNotesNamed(kind, own),
-    own => (kind === 'events' ? withNotesListed(own, reading) : own),
-    own => withDoubtsSettled(kind, own, [...titles.flatMap(({ cells }) => cells), sheet], reading),
+    current => withNotesNamed(kind, current),
+    current => (kind === 'events' ? withNotesListed(current, reading) : current),
+    current => withDoubtsSettled(kind, current, [...titles.flatMap(({ cells }) => cells), sheet], reading),
   ])
   if (kind === 'events')
     return through(table, [
       withoutTimesOfDay,
-      own => filledDown(own, reading, ofProduction),
-      own => filledDown(own, reading, ofDay),
+      current => filledDown(current, reading, ofProduction),
+      current => filledDown(current, reading, ofDay),
       withPlainTimes,
       withPricesTogether,
       withWeekdaysApart,
@@ -95,11 +95,11 @@ export function asPlainRows(
     withDayOfSale,
     withTimeOfDayApart,
     withDatesApart,
-    own =>
-      columnsOf(own, ...performance).length > 0
-        ? filledDown(own, reading, titled === joined ? ofOrder : ofOrderUnderTitle)
-        : own,
-    own => filledDown(own, reading, ofPerformance),
+    current =>
+      columnsOf(current, ...performance).length > 0
+        ? filledDown(current, reading, titled === joined ? ofOrder : ofOrderUnderTitle)
+        : current,
+    current => filledDown(current, reading, ofPerformance),
     withOrdersContinued,
     withoutOrderCounts,
     withOnesCounted,
@@ -108,7 +108,7 @@ export function asPlainRows(
     withDepositsApart,
     withRefundsApart,
     withInstalmentsJoined,
-    own => (columnsOf(own, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(own, reading),
+    current => (columnsOf(current, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(current, reading),
     withEachApart,
   ])
 }

@@ -30,7 +30,7 @@ export function withInstalmentsJoined(table: Matched, reading: Reading): Matched
     const worth =
       minorAt(first, totalAt) ?? (minorAt(first, priceAt) ?? 0) * (Number(first.cells[countAt]) || 1)
     const paid = rows.map(row => minorAt(row, paidAt) ?? 0)
-    if (paid.some(own => own <= 0) || sum(paid) > worth) continue
+    if (paid.some(amount => amount <= 0) || sum(paid) > worth) continue
     const answers = more.map(row =>
       reading.ask('each-payment', `${row.cells[orderAt]}: ${row.cells[paidAt]}`),
     )

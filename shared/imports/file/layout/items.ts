@@ -14,14 +14,14 @@ export function withItemsApart(table: Matched, reading: Reading): Matched {
     const at = columns.find(n => partyIn(row.cells[n]).some(isArticle))
     if (at === undefined) return { row }
     const parts = partyIn(row.cells[at])
-    const [tickets, bought] = [parts.filter(own => !isArticle(own)), worded(parts.filter(isArticle))]
+    const [tickets, bought] = [parts.filter(part => !isArticle(part)), worded(parts.filter(isArticle))]
     if (tickets.length === 0) return { row: withCells(row, [[at, '']]), article: bought }
     reading.ask('with-article', worded(parts))
     return { row: withCells(row, [[at, worded(tickets)]]), note: bought }
   })
-  if (!found.some(own => own.note ?? own.article)) return table
+  if (!found.some(item => item.note ?? item.article)) return table
   const noted = withColumn(
-    { ...table, rows: found.map(own => own.row) },
+    { ...table, rows: found.map(item => item.row) },
     'notes',
     (_, n) => found[n]?.note ?? '',
   )

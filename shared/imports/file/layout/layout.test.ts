@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
 
-const performancesIn = (lines: string[]) => read(lines).entries.map(own => own.performance)
+const performancesIn = (lines: string[]) => read(lines).entries.map(entry => entry.performance)
 
 it('takes each performance from the title above its rows, and puts no row under a title that it does not know', () => {
   const lines = [
@@ -71,7 +71,7 @@ it('shares an order’s sum among its rows, and asks where that is not certain',
       'K2,Gala,F3,24.00',
     ]
     const { entries, asked } = read(lines, { 'sum-of': answer })
-    return asked['sum-of'] === 'open' ? 'open' : entries.map(own => own.tickets[0]?.priceMinor)
+    return asked['sum-of'] === 'open' ? 'open' : entries.map(entry => entry.tickets[0]?.priceMinor)
   }
   expect(pricesIn('Order total', '48.00')).toEqual([24_00, 24_00, 24_00])
   expect(pricesIn('Total', '')).toEqual([24_00, 24_00, 24_00])

@@ -47,7 +47,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   /** How many different prices the tickets have, if each sum is that of these rows. */
   const pricesIf = (groups: readonly (readonly Line[])[]) =>
     new Set(
-      groups.map(rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, own) => all + own)),
+      groups.map(rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, count) => all + count)),
     ).size
   const isLikely =
     orderSumHeadings.test(plain(table.headings[sumAt] ?? '')) ||

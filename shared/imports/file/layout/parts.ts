@@ -34,7 +34,7 @@ export function withPartsTogether(table: Matched, { venue }: Reading): Matched {
     const sums = cells.map(cell => minorIn(cell, currency))
     return (
       cells.find((_, n) => cells.length === 1 || sums[n] === undefined) ??
-      `${amountText(sum(sums.map(own => own ?? 0)), currency)} ${currency}`
+      `${amountText(sum(sums.map(amount => amount ?? 0)), currency)} ${currency}`
     )
   }
   const seated = joinedBy(

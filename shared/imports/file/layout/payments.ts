@@ -118,7 +118,7 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
             ? rows.every(row => isPartRefunded(row) && row.cells[at])
             : rows.some(row => minorAt(row, at) !== worthOf(row)))),
     )
-    if (!sums.every(own => own.isOne)) continue
+    if (!sums.every(amount => amount.isOne)) continue
     const isLikely = odd.some(({ rows, minor }) =>
       isRefund ? rows.some(isPartRefunded) : minor >= sum(rows.map(worthOf)),
     )

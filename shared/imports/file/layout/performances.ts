@@ -61,7 +61,7 @@ function apart(text: string, shows: readonly { name: string }[] = []): { name: s
     ),
   ]
   const dated = parts.filter(({ date }) => isDate(bare(date)))
-  const isShow = (name: string) => shows.some(own => folded(own.name) === name)
+  const isShow = (name: string) => shows.some(show => folded(show.name) === name)
   const found = dated.find(({ name }) => isShow(folded(bare(name)))) ?? dated[0]
   return found ? { name: bare(found.name), date: bare(found.date) } : { name: text, date: '' }
 }
@@ -87,12 +87,12 @@ export function withDayOfSale(table: Matched, { venue }: Reading): Matched {
   const named = distinct(eventAt)
   if (named.length === 0 || !named.every(text => apart(text).date)) return table
   const played = venue.performances
-    .filter(own => named.some(text => areAlike(own.name, text)))
-    .map(own => localAt(Date.parse(own.start), venue.timeZone).slice(5, 10))
+    .filter(performance => named.some(text => areAlike(performance.name, text)))
+    .map(performance => localAt(Date.parse(performance.start), venue.timeZone).slice(5, 10))
   const isPlayed = (cell: string) =>
     (['day-first', 'month-first'] as const).some(order => played.includes(dayIn(cell, order)?.slice(5) ?? ''))
   const days = distinct(dayAt)
-  return days.some(own => withYear(own, 2028) ?? isPlayed(own))
+  return days.some(day => withYear(day, 2028) ?? isPlayed(day))
     ? table
     : { ...table, match: table.match.with(dayAt, 'soldAt') }
 }
@@ -116,7 +116,7 @@ export function withArticlesApart(table: Matched, { venue }: Reading): Matched {
   const names = table.rows.map(({ cells, cells: { [eventAt]: name = '' } }) =>
     !placed.some(n => cells[n]) &&
     articles.test(folded(name)) &&
-    !venue.performances.some(own => areAlike(own.name, name))
+    !venue.performances.some(performance => areAlike(performance.name, name))
       ? name
       : '',
   )

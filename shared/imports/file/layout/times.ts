@@ -12,7 +12,7 @@ function spanIn(text: string): { start: string; end?: string } {
   if (!end || more) return { start: text }
   const [half = ''] = /[ap]\.?m\.?$|uhr$/i.exec(to) ?? []
   // Of `11-1pm`, only the end is in the afternoon.
-  const start = [from + half, `${from}am`].map(timeIn).find(own => half && own && own < end)
+  const start = [from + half, `${from}am`].map(timeIn).find(time => half && time && time < end)
   // `11-1am` begins in the evening.
   const evening = /^a/i.test(half) ? timeIn(`${from}pm`) : undefined
   // With its `am`, nobody asks whether such a start is in the evening.
@@ -40,7 +40,7 @@ export function withPlainTimes(table: Matched): Matched {
       .replace(/^(9|1[01])[:.]\d\d$/, /^eve/i.test(table.headings[n] ?? '') ? '$&pm' : '$&')
   const rows = table.rows.map(row => {
     const times = columns.map(n => plainAt(row, n))
-    const [usual, ofDays] = [times.filter(own => /^\d/.test(own)), times.filter(own => /^\D+ \d/.test(own))]
+    const [usual, ofDays] = [times.filter(time => /^\d/.test(time)), times.filter(time => /^\D+ \d/.test(time))]
     const isJoined = usual.length > 0 && ofDays.length > 0
     const cells = isJoined ? [[...usual, ...ofDays].join(' & ')] : times
     return withCells(
@@ -63,7 +63,7 @@ const doorsLast = new RegExp(`^(${clock}),? \\(?(?:doors|einlass):? (${clock})\\
 export function withDoorsApart(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'time')
   const times = table.rows.map(({ cells }) => {
-    const [first, last] = [doorsFirst, doorsLast].map(own => own.exec(cells[at] ?? ''))
+    const [first, last] = [doorsFirst, doorsLast].map(pattern => pattern.exec(cells[at] ?? ''))
     const [start, doors] = first ? [first[3], first[1] ?? first[2]] : [last?.[1], last?.[2]]
     // In `7 for 7.30pm`, both are in the evening.
     return (
@@ -132,7 +132,7 @@ export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
       columnsOf(table, 'oldId').map(n => [n, ''] as const),
     )
     if (groups.length > 0)
-      return groups.map(own => ({ row: withCells(numberless, [[timeAt, own.times]]), days: own.days }))
+      return groups.map(group => ({ row: withCells(numberless, [[timeAt, group.times]]), days: group.days }))
     return [
       {
         row: withCells(numberless, [[timeAt, usual]]),
@@ -141,7 +141,7 @@ export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
       { row: withCells(numberless, [[timeAt, time]]), days: plain ?? matinee ?? '' },
     ]
   })
-  if (!rows.some(own => own.days)) return table
+  if (!rows.some(row => row.days)) return table
   return withColumn({ ...table, rows: rows.map(({ row }) => row) }, 'weekdays', (_, n) => rows[n]?.days ?? '')
 }
 

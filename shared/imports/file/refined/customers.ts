@@ -9,7 +9,7 @@ export function refineCustomers(table: Columns, match: Match): void {
       (heading, n) => samplesOf(table, n).length > 0 && fits(plain(heading), samplesOf(table, n), n),
     )
   const isName = (cell: string) => /^\p{L}[\p{L}'’.,&-]*( [\p{L}'’.&-]+)+$/u.test(cell)
-  const hasName = match.some(own => own === 'name' || own === 'firstName' || own === 'lastName')
+  const hasName = match.some(field => field === 'name' || field === 'firstName' || field === 'lastName')
   const isStreet = (n: number) =>
     match[n] === 'address' && !mostAre(samplesOf(table, n), cell => /\d/.test(cell))
   const better: [Field, number][] = [
@@ -47,6 +47,6 @@ export function refineCustomers(table: Columns, match: Match): void {
   }
   // A mailing list is for letters, unless it is all that a list with email addresses has.
   const listAt = find(heading => /^(on)?mailinglist$/.test(heading))
-  const isByPost = !match.includes('email') || match.some((own, n) => own === 'newsletter' && n !== listAt)
+  const isByPost = !match.includes('email') || match.some((field, n) => field === 'newsletter' && n !== listAt)
   if (listAt >= 0 && isByPost && match.includes('address') && !match.includes('post')) match[listAt] = 'post'
 }

@@ -33,7 +33,7 @@ export function refineEvents(table: Columns, match: Match): void {
       match[n] = ''
     if (
       heading === 'tickets' &&
-      !headings.some(own => /pri[cs]e|preis/.test(own)) &&
+      !headings.some(heading => /pri[cs]e|preis/.test(heading)) &&
       samples.some(cell => /[€£$]/.test(cell))
     )
       match[n] = 'price'
@@ -41,8 +41,8 @@ export function refineEvents(table: Columns, match: Match): void {
   // A programme may count who came.
   for (const n of headCountIn(table).people) match[n] = ''
   for (const [field, ranks] of bestHeadings) {
-    const rivals = match.flatMap((own, n) =>
-      own === field && !replacedBy(table.headings[n] ?? '') && samplesOf(table, n).length > 0 ? n : [],
+    const rivals = match.flatMap((candidate, n) =>
+      candidate === field && !replacedBy(table.headings[n] ?? '') && samplesOf(table, n).length > 0 ? n : [],
     )
     const best = ranks.find(rank => rivals.some(n => rank.test(headings[n] ?? '')))
     if (best === showings) continue

@@ -19,7 +19,7 @@ export function refineGiftCards(table: Columns, match: Match): void {
     return day ? { n, day } : []
   })
   const [latest, ...earlier] = dated.sort((one, other) => other.day.localeCompare(one.day))
-  if (latest && match.every((field, n) => field !== 'balance' || dated.some(own => own.n === n))) {
+  if (latest && match.every((field, n) => field !== 'balance' || dated.some(column => column.n === n))) {
     match[latest.n] = 'balance'
     for (const { n } of earlier) match[n] = ''
   }

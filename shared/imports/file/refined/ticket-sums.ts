@@ -7,10 +7,10 @@ const isDiscount = (cell: string) => isSum(inFigures(cell).replace(/%?( off)?$/i
 /** Without another sum, `Due` before the column of payments is the price, and not what is left of it. */
 export function refineDue(table: Columns, match: Match): void {
   const at = table.headings.findIndex(heading => /^(amount|total)?(due|topay)$/.test(plain(heading)))
-  const paidAt = match.findIndex(own => own === 'isPaid' || own === 'paidSum')
+  const paidAt = match.findIndex(field => field === 'isPaid' || field === 'paidSum')
   const minorOf = (cell = '') => minorIn(cell, 'EUR') ?? 0
   const coversPayments = table.rows.every(({ cells }) => minorOf(cells[at]) >= minorOf(cells[paidAt]))
-  if (at >= 0 && at < paidAt && coversPayments && !match.some(own => own === 'price' || own === 'total'))
+  if (at >= 0 && at < paidAt && coversPayments && !match.some(field => field === 'price' || field === 'total'))
     match[at] = 'total'
 }
 
@@ -35,7 +35,7 @@ export function refineDiscounted(table: Columns, match: Match): void {
 export function isNetOfCommission({ headings, rows }: Columns, match: Match, sumAt: number): boolean {
   const [priceAt, commissionAt] = [
     match.indexOf('price'),
-    headings.findIndex(own => /commission|provision/.test(plain(own))),
+    headings.findIndex(heading => /commission|provision/.test(plain(heading))),
   ]
   if (priceAt < 0 || commissionAt < 0 || /^gross/.test(plain(headings[sumAt] ?? ''))) return false
   return !rows.some(({ cells }) => {
@@ -60,7 +60,7 @@ export function preferPricePaid(table: Columns, match: Match): void {
   const at = match.findIndex((field, n) => field === 'price' && !isPaid(n))
   const isBeside = (n: number) => table.rows.every(({ cells }) => cells[at] || !cells[n])
   const isLower = (n: number) => {
-    const pairs = table.rows.map(({ cells }) => [n, at].map(own => minorIn(cells[own] ?? '', 'EUR') ?? NaN))
+    const pairs = table.rows.map(({ cells }) => [n, at].map(column => minorIn(cells[column] ?? '', 'EUR') ?? NaN))
     return (
       pairs.some(([paid = 0, face = 0]) => paid < face) && !pairs.some(([paid = 0, face = 0]) => paid > face)
     )
@@ -86,7 +86,7 @@ export function preferWholePayment({ headings }: Columns, match: Match): void {
 export function preferTotal({ headings }: Columns, match: Match): void {
   const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
   const isAdjusted =
-    match.includes('fee') || headings.some(own => /^(discount|rabatt|vat|tax|mwst)/.test(plain(own)))
+    match.includes('fee') || headings.some(heading => /^(discount|rabatt|vat|tax|mwst)/.test(plain(heading)))
   const [best] = [/^(line|row|ticket)/, ...(isAdjusted ? [/^(total|gesamt)/] : [])].flatMap(named =>
     sums.filter(n => named.test(plain(headings[n] ?? ''))),
   )

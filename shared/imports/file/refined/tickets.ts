@@ -47,7 +47,7 @@ export function refineTickets(table: Columns, match: Match): void {
   const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)
-    const isSecond = !isPurchasers(n) && match.some((own, at) => own === field && isPurchasers(at))
+    const isSecond = !isPurchasers(n) && match.some((candidate, at) => candidate === field && isPurchasers(at))
     // pretix has the performance's name under `Date`, and a part of the address under `State`.
     if (
       field === 'start' &&
@@ -62,7 +62,7 @@ export function refineTickets(table: Columns, match: Match): void {
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     else if (headings[n] === 'stuck' && areCounts(samples)) match[n] = 'quantity'
     // Beside the sum of its own row, a price is that before a discount.
-    else if (field === 'price' && headings.some(own => /^(line|row)total/.test(own))) match[n] = ''
+    else if (field === 'price' && headings.some(heading => /^(line|row)total/.test(heading))) match[n] = ''
     else if (
       field === 'price' &&
       match.includes('total') &&
@@ -114,12 +114,12 @@ export function refineTickets(table: Columns, match: Match): void {
   )
   if (
     saleAt >= 0 &&
-    match.some((own, n) => own === 'start' && n !== saleAt && samplesOf(table, n).some(isDate))
+    match.some((field, n) => field === 'start' && n !== saleAt && samplesOf(table, n).some(isDate))
   ) {
     match[saleAt] = match.includes('soldAt') ? '' : 'soldAt'
     const hasOwnTime = match.some(
-      (own, n) =>
-        n !== saleAt + 1 && (own === 'time' || (own === 'start' && samplesOf(table, n).some(hasTime))),
+      (field, n) =>
+        n !== saleAt + 1 && (field === 'time' || (field === 'start' && samplesOf(table, n).some(hasTime))),
     )
     if (match[saleAt + 1] === 'time' && hasOwnTime) match[saleAt + 1] = ''
   }
@@ -139,7 +139,7 @@ export function refineTickets(table: Columns, match: Match): void {
   }
   for (const named of [sumHeadings, orderSumHeadings]) {
     const at = headings.findIndex(heading => named.test(heading))
-    if (at >= 0 && !match.some(own => own === 'price' || own === 'total' || own === 'paidSum'))
+    if (at >= 0 && !match.some(field => field === 'price' || field === 'total' || field === 'paidSum'))
       match[at] = 'total'
   }
   if (!match.includes('price')) refineDiscounted(table, match)
@@ -168,7 +168,7 @@ function refineCounts(table: Columns, match: Match): void {
   if (match.includes('quantity')) return
   const { totalAt } = headCountIn(table)
   const seatsAt = table.headings.findIndex(heading => /^(seats|platze)$/.test(plain(heading)))
-  const sumAt = match.findIndex(own => own === 'total' || own === 'paidSum')
+  const sumAt = match.findIndex(field => field === 'total' || field === 'paidSum')
   const prices = table.rows
     .slice(0, sampleRows)
     .flatMap(({ cells }) => (minorIn(cells[sumAt] ?? '', 'EUR') ?? 0) / Number(cells[seatsAt]) || [])

@@ -6,8 +6,8 @@ type Sold = Entry<'tickets'>
 
 export function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
   const { performances } = reading.venue
-  if (!performances.some(own => own.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
-  const all = () => [...new Set(performances.flatMap(own => own.agencies))]
+  if (!performances.some(performance => performance.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
+  const all = () => [...new Set(performances.flatMap(performance => performance.agencies))]
   const { answer, labels, isOpen } = reading.askAbout('seller', '', {
     named: () => all().map(name => [`agency:${name}`, name]),
     usual: agencies[0] && `agency:${agencies[0]}`,
@@ -20,11 +20,11 @@ export function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] 
 /** Takes the word "final" off the rows for which it does not hold. A list is not in while one of its guests has no ticket. */
 export function settleFinal(entries: readonly Sold[], reading: Reading, hasRejected: boolean): void {
   const { performances, nowMs } = reading.venue
-  const listed = new Set(entries.flatMap(own => (own.agency?.isFinal ? [own.performance] : [])))
+  const listed = new Set(entries.flatMap(entry => (entry.agency?.isFinal ? [entry.performance] : [])))
   const [, ...later] = performances
     .filter(({ eventId, start }) => listed.has(eventId) && Date.parse(start) > nowMs - halfDayMs)
     .sort((one, other) => one.start.localeCompare(other.start))
   const awaited = later.length > 0 && reading.ask('final-for', '') === 'next' ? later : []
   for (const { agency, performance } of entries)
-    if (agency && (hasRejected || awaited.some(own => own.eventId === performance))) agency.isFinal = false
+    if (agency && (hasRejected || awaited.some(event => event.eventId === performance))) agency.isFinal = false
 }

@@ -30,10 +30,10 @@ function rangeIn(cell: string, tickets: number): string[] {
 /** A space, a slash or a hyphen may be part of a barcode, so it parts only as many as there are tickets: long ones, or neighbours. */
 export function codesFor(cell: string, tickets: number): string[] {
   if (noCode.test(cell) || tickets < 2) return codesIn(cell)
-  const areAlike = (parts: string[]) => parts.every(own => own.length === parts[0]?.length)
+  const areAlike = (parts: string[]) => parts.every(part => part.length === parts[0]?.length)
   const areNeighbours = (parts: string[]) =>
     areAlike(parts) &&
-    parts.every(own => own.length >= shortestScan && own.slice(0, -2) === parts[0]?.slice(0, -2))
+    parts.every(part => part.length >= shortestScan && part.slice(0, -2) === parts[0]?.slice(0, -2))
   const ways = [
     cell.split(/[,;|\s]+/),
     ...[cell.split(/ ?[/&+] ?| and /), cell.split(/ ?[-–] ?/)].filter(areAlike),
@@ -42,7 +42,7 @@ export function codesFor(cell: string, tickets: number): string[] {
   return (
     ways.find(
       parts =>
-        parts.length === tickets && (parts.every(own => own.length >= longCode) || areNeighbours(parts)),
+        parts.length === tickets && (parts.every(part => part.length >= longCode) || areNeighbours(parts)),
     ) ?? codesIn(cell)
   )
 }

@@ -117,7 +117,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
   /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. Those that take any free seat come last. */
   finish(rows, reading, rejected) {
     settleFinal(
-      rows.map(own => own.entry),
+      rows.map(row => row.entry),
       reading,
       rejected.length > 0,
     )
@@ -128,15 +128,15 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const isCancelled = ({ entry }: (typeof rows)[number]) => entry.state === 'cancelled'
     const seated = new Set(
       reading.venue.performances.flatMap(({ areas }) =>
-        areas.flatMap(own => (own.sectionId ? own.areaId : [])),
+        areas.flatMap(area => (area.sectionId ? area.areaId : [])),
       ),
     )
     const takesAny = ({ entry }: (typeof rows)[number]) =>
       entry.tickets.some(({ areaId, slot }) => slot === undefined && (!areaId || seated.has(areaId)))
-    const turnOf = (own: typeof rows) => (own.some(isCancelled) ? 0 : own.some(takesAny) ? 2 : 1)
+    const turnOf = (group: typeof rows) => (group.some(isCancelled) ? 0 : group.some(takesAny) ? 2 : 1)
     const turnInOrder = (row: (typeof rows)[number]) => (isCancelled(row) ? 2 : Number(takesAny(row)))
     return [...orders.values()]
       .sort((one, other) => turnOf(one) - turnOf(other))
-      .flatMap(own => own.sort((one, other) => turnInOrder(one) - turnInOrder(other)))
+      .flatMap(order => order.sort((one, other) => turnInOrder(one) - turnInOrder(other)))
   },
 }

@@ -13,7 +13,7 @@ export function performanceOf({ performance }: Pick<Sold, 'performance'>, venue:
     const layout = venue.layouts.find(({ plan }) => plan.hallId === hallId && plan.layoutId === layoutId)
     return { ...performance, areas: layout?.areas ?? [] }
   }
-  const known = byId.get(venue) ?? new Map(venue.performances.map(own => [own.eventId, own]))
+  const known = byId.get(venue) ?? new Map(venue.performances.map(performance => [performance.eventId, performance]))
   byId.set(venue, known)
   return known.get(performance) ?? { name: performance, start: new Date(0).toISOString(), areas: [] }
 }
@@ -21,9 +21,9 @@ export function performanceOf({ performance }: Pick<Sold, 'performance'>, venue:
 /** The area, row and seat of one of an entry's tickets, as far as it has them. */
 export function placeOf(entry: Sold, ticket: number, venue: VenueTerms): (string | undefined)[] {
   const { areaId, slot } = entry.tickets[ticket] ?? {}
-  const area = performanceOf(entry, venue).areas.find(own => own.areaId === areaId)
+  const area = performanceOf(entry, venue).areas.find(area => area.areaId === areaId)
   for (const { label, seats } of venue.sections[area?.sectionId ?? ''] ?? []) {
-    const seat = seats.find(own => own.slot === slot)
+    const seat = seats.find(seat => seat.slot === slot)
     if (seat) return [area?.name, label === noRow ? undefined : label, seat.label]
   }
   return [area?.name, undefined, undefined]

@@ -40,7 +40,7 @@ export function notedDeposits(reading: Reading) {
           last === undefined
             ? []
             : [
-                ['all', all.map(own => amountText(own, currency)).join(' + ')],
+                ['all', all.map(amount => amountText(amount, currency)).join(' + ')],
                 ['last', amountText(last, currency)],
               ],
       })

@@ -33,19 +33,19 @@ interface Valid {
 export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasSeats }: Valid): void {
   const { order, agency, state, currency, tickets } = entry
   const name = nameIn(row)
-  const codes = tickets.flatMap(own => own.code ?? [])
+  const codes = tickets.flatMap(ticket => ticket.code ?? [])
   const isUnnumbered = order.isWhole === false && !order.number && codes.length === 0 && !hasSeats
   if (isUnnumbered && reading.isAnsweredWith('later-file', 'adds')) reading.ask('unnumbered', name)
   if (state === 'unpaid' && order.paidMinor === undefined && isCalledPartPaid(row))
     reading.ask('no-deposit', name)
   if (isPartRefunded(row) && !row.text('refunded')) reading.ask('part-refunded', name)
   if (row.minor('refunded', currency)) reading.ask('refunded-sum', `${name}: ${row.text('refunded')}`)
-  if (tickets.some(own => own.wasScanned))
-    reading.ask('scanned', `${name}: ${tickets.filter(own => own.wasScanned).length}`)
+  if (tickets.some(ticket => ticket.wasScanned))
+    reading.ask('scanned', `${name}: ${tickets.filter(ticket => ticket.wasScanned).length}`)
   if (codes.some(code => code.length < shortestScan)) reading.ask('short-codes', codes.join(', '))
   if (entry.isUnpriced) reading.ask('no-price', shown)
   const highest = Math.max(0, ...(meant.prices ?? []))
-  const odd = tickets.find(own => highest > 0 && own.priceMinor > 10 * highest)
+  const odd = tickets.find(ticket => highest > 0 && ticket.priceMinor > 10 * highest)
   if (odd) reading.ask('odd-price', `${name}: ${amountText(odd.priceMinor, currency)}`)
   if (
     state === 'unpaid' &&
@@ -58,8 +58,8 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
 
   if (Date.parse(meant.start) <= reading.venue.nowMs) return
   if (entry.soldFor) reading.ask('postponed', shown)
-  if (wasScanned(row) && !tickets.some(own => own.wasScanned)) reading.ask('scanned-ahead', name)
-  const priceNames = [...new Set(tickets.map(own => own.priceName ?? entry.priceName))].join(', ')
+  if (wasScanned(row) && !tickets.some(ticket => ticket.wasScanned)) reading.ask('scanned-ahead', name)
+  const priceNames = [...new Set(tickets.map(ticket => ticket.priceName ?? entry.priceName))].join(', ')
   const [{ priceMinor = 0 } = {}, further] = tickets
   const isUncounted = !further && !row.tickets() && codes.length === 0
   if (!hasSeats && forSeveral.test(priceNames)) reading.ask('for-several', `${name}: ${priceNames}`)

@@ -15,7 +15,7 @@ it('keeps the other guests of an order in its note, and joins no sales by a word
 it('reads a barcode as a scanner gives it, and no word as one', () => {
   const rows = ['K1,F1,not printed', 'K2,F2,0', 'K3,F3,*900003*', 'K4,F4,900004.0']
   const { entries } = read(['Salt Road', 'Order,Seat,Barcode', ...rows])
-  expect(entries.map(own => own.tickets[0]?.code)).toEqual([undefined, undefined, '900003', '900004'])
+  expect(entries.map(entry => entry.tickets[0]?.code)).toEqual([undefined, undefined, '900003', '900004'])
 })
 
 it('puts no ticket for a matinee on that day’s evening', () => {
@@ -25,15 +25,15 @@ it('puts no ticket for a matinee on that day’s evening', () => {
 
 it('joins no rows without a name, and keeps their telephone numbers', () => {
   const rows = ['F1-2,,07700 900401', 'F3,,07700 900402', 'F4,,', 'F5,Ann Lee,']
-  const { entries } = read(['Salt Road', 'Seats,Name,Phone,Total', ...rows.map(own => `${own},20`)])
-  expect(new Set(entries.map(own => own.order.key)).size).toBe(4)
-  expect(entries.map(own => own.order.notes)).toEqual(['07700 900401', '07700 900402', undefined, undefined])
+  const { entries } = read(['Salt Road', 'Seats,Name,Phone,Total', ...rows.map(row => `${row},20`)])
+  expect(new Set(entries.map(entry => entry.order.key)).size).toBe(4)
+  expect(entries.map(entry => entry.order.notes)).toEqual(['07700 900401', '07700 900402', undefined, undefined])
 })
 
 it('gives the note of an unpaid row to its reservation only, and notes a refunded sum', () => {
   const rows = ['F1,Vic Webb,Y,20,5,', 'F2,Vic Webb,N,20,,still owes for this one']
   const { entries, asked } = read(['Salt Road', 'Seats,Name,Paid,Total,Refunded,Notes', ...rows])
-  expect(entries.map(own => own.order.notes)).toEqual(['Refunded: 5', 'still owes for this one'])
+  expect(entries.map(entry => entry.order.notes)).toEqual(['Refunded: 5', 'still owes for this one'])
   expect(asked).toHaveProperty('refunded-sum')
 })
 
@@ -44,7 +44,7 @@ it('keeps a buyer’s organisation and second number in her notes, and the order
     'F1,St Mary,Pat Shaw,030 5550001,0171 5550002,By coach,20',
     'F2,Rotary,,,,,20',
   ])
-  expect(entries.map(own => own.order)).toMatchObject([
+  expect(entries.map(entry => entry.order)).toMatchObject([
     { notes: 'By coach', buyer: { name: 'Pat Shaw', notes: 'St Mary\n0171 5550002' } },
     { buyer: { name: 'Rotary' } },
   ])
@@ -52,7 +52,7 @@ it('keeps a buyer’s organisation and second number in her notes, and the order
 
 it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])('gives each ticket its barcode of %s', cell => {
   const { entries } = read(['Salt Road', 'Order,Seats,Barcode', `K1,F1-3,${cell}`])
-  expect(entries[0]?.tickets.map(own => own.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
+  expect(entries[0]?.tickets.map(ticket => ticket.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
 })
 
 it.each(['Stalls A1-F12', 'Stalls F9 (was F12)'])('takes no last seat for all of “%s”', cell => {
@@ -112,7 +112,7 @@ it('takes a voucher in each row for the order’s number', () => {
     'A-2,Bo Two,Loud Night,2,36',
     'A-4,Bo Two,Loud Night,2,36',
   ])
-  expect(entries.map(own => own.order.number)).toEqual(['A-2', 'A-4'])
+  expect(entries.map(entry => entry.order.number)).toEqual(['A-2', 'A-4'])
 })
 
 it('asks for each kind of hall where rows without a seat go', () => {
@@ -122,7 +122,7 @@ it('asks for each kind of hall where rows without a seat go', () => {
 
 it.each(['88004 88005', '88004-88005', '88004/88005'])('reads %s as the barcodes of two tickets', cell => {
   const { entries, asked } = read(['Order,Event,Seats,Barcodes', `K1,Gala,F1-2,${cell}`, 'K2,Gala,F3,88006'])
-  expect([entries[0]?.tickets.map(own => own.code), asked['lost-zeros']]).toEqual([
+  expect([entries[0]?.tickets.map(ticket => ticket.code), asked['lost-zeros']]).toEqual([
     ['88004', '88005'],
     undefined,
   ])
@@ -174,7 +174,7 @@ it('gives a row with a barcode and no order that of the row above, although it r
     'K1,550013,Gala,F1,Unpaid',
     ',550014,Gala,F2,',
   ])
-  expect(entries.map(own => `${own.order.number} ${own.state}`)).toEqual(['K1 unpaid', 'K1 unpaid'])
+  expect(entries.map(entry => `${entry.order.number} ${entry.state}`)).toEqual(['K1 unpaid', 'K1 unpaid'])
 })
 
 it('notes an article on its order, although its name stands in the place of the show', () => {
@@ -183,17 +183,17 @@ it('notes an article on its order, although its name stands in the place of the 
     'K1,Loud Night,880041,20',
     'K1,Souvenir programme,,5',
   ])
-  expect([entries.map(own => own.order.notes), reasons]).toEqual([['Souvenir programme 5.00'], []])
+  expect([entries.map(entry => entry.order.notes), reasons]).toEqual([['Souvenir programme 5.00'], []])
 })
 
 it('marks only as many of a party as the old system has scanned', () => {
   const scannedOn = (day: string) =>
     read(['Order,Event,Seats,Scanned', 'K1,Gala,F1-3,2 of 3'], {}, day).entries[0]?.tickets.map(
-      own => own.wasScanned,
+      ticket => ticket.wasScanned,
     )
   expect(scannedOn('2027-04-30T17:00Z')).toEqual([true, true, undefined])
   const counted = read(['Order,Event,Seats,Checked in', 'K1,Gala,F1-3,1', 'K2,Gala,F4-6,2'], {}, '2027-04-30')
-  expect(counted.entries.map(own => own.tickets.filter(one => one.wasScanned).length)).toEqual([1, 2])
+  expect(counted.entries.map(entry => entry.tickets.filter(one => one.wasScanned).length)).toEqual([1, 2])
   expect(scannedOn('2027-04-20T17:00Z')).toEqual([undefined, undefined, undefined])
 })
 
@@ -222,7 +222,7 @@ it.each([
   ['Adults,Over 60s', '1,1', ['Adults', 'Over 60s']],
 ])('takes no age under %s for a number of tickets: %s', (headings, cells, names) => {
   const [entry] = read([`Order,Event,${headings}`, `K1,Loud Night,${cells}`]).entries
-  expect(entry?.tickets.map(own => own.priceName)).toEqual(names)
+  expect(entry?.tickets.map(ticket => ticket.priceName)).toEqual(names)
 })
 
 it('makes no ticket of an article in a standing section, and no gift card of a ticket’s code and balance', () => {
@@ -231,7 +231,7 @@ it('makes no ticket of an article in a standing section, and no gift card of a t
     'K1,Loud Night,20/05/2027,Floor,Cloakroom,2,0,880042',
   ]
   const { entries } = read(['Order,Show,Date,Section,Ticket,Total,Balance due,Code', ...rows])
-  expect(entries.map(own => [own.priceName, own.order.notes])).toEqual([
+  expect(entries.map(entry => [entry.priceName, entry.order.notes])).toEqual([
     ['Adult incl. programme', 'Cloakroom 2.00'],
   ])
 })

@@ -22,7 +22,7 @@ const noNumber = /^(0+|none|tb[ac]|box|phone|comp)$/
 
 function numberOf(row: Row<'tickets'>): string | undefined {
   const cell = row.text('order')
-  return cell && [nobody, noNumber].some(own => own.test(joined(cell))) ? undefined : cell
+  return cell && [nobody, noNumber].some(pattern => pattern.test(joined(cell))) ? undefined : cell
 }
 
 const seatsOf = (row: Row<'tickets'>) => [...row.all('area'), ...row.all('row'), ...row.all('seat')].join(' ')

@@ -72,39 +72,39 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
   function search(row: Row<'tickets'>, said: string): () => Meant | undefined {
     const [oldId, cell, written] = [row.text('eventId'), row.clock('start'), row.clock('time')]
     const name = row.text('event') ?? oldId
-    const days = performances.flatMap(own => (!name || areAlike(own.name, name) ? dayOf(own.start) : []))
+    const days = performances.flatMap(performance => (!name || areAlike(performance.name, name) ? dayOf(performance.start) : []))
     const day = cell && row.inYearOf(cell, days)
     if (day && withYear(day, 2000)) throw new Rejection('no-year', day)
     const time = written && timeIn(written)
     const start = row.instant(day, time || '12:00')
     const isTimed = Boolean(day && (time || hasTime(day)))
-    const startsOf = (own: VenuePerformance) => [own.start, own.postponedFrom ?? own.start]
-    const onDay = performances.filter(own => !start || startsOf(own).some(at => dayOf(at) === dayOf(start)))
-    const then = onDay.filter(own =>
+    const startsOf = (performance: VenuePerformance) => [performance.start, performance.postponedFrom ?? performance.start]
+    const onDay = performances.filter(performance => !start || startsOf(performance).some(at => dayOf(at) === dayOf(start)))
+    const then = onDay.filter(performance =>
       isTimed
-        ? startsOf(own).some(at => minuteOf(at) === minuteOf(start ?? ''))
-        : fitsWord(written, localAt(Date.parse(own.start), timeZone)),
+        ? startsOf(performance).some(at => minuteOf(at) === minuteOf(start ?? ''))
+        : fitsWord(written, localAt(Date.parse(performance.start), timeZone)),
     )
-    const namesItsStart = (own: VenuePerformance) =>
-      start && (isTimed ? minuteOf(own.start) === minuteOf(start) : dayOf(own.start) === dayOf(start))
-    const meantAs = (own: VenuePerformance): Meant => ({
-      ...own,
-      is: own.eventId,
-      soldFor: namesItsStart(own) ? undefined : own.postponedFrom,
+    const namesItsStart = (performance: VenuePerformance) =>
+      start && (isTimed ? minuteOf(performance.start) === minuteOf(start) : dayOf(performance.start) === dayOf(start))
+    const meantAs = (performance: VenuePerformance): Meant => ({
+      ...performance,
+      is: performance.eventId,
+      soldFor: namesItsStart(performance) ? undefined : performance.postponedFrom,
     })
-    const isNamed = (own: VenuePerformance) => name !== undefined && areAlike(own.name, name)
+    const isNamed = (performance: VenuePerformance) => name !== undefined && areAlike(performance.name, name)
     const [sure] =
       [
-        then.filter(own => oldId && [own.oldId, own.eventId].includes(oldId)),
-        then.filter(own => name && folded(own.name) === folded(name)),
-        then.filter(own => isNamed(own) && !saysMore(name ?? '', own)),
+        then.filter(performance => oldId && [performance.oldId, performance.eventId].includes(oldId)),
+        then.filter(performance => name && folded(performance.name) === folded(name)),
+        then.filter(performance => isNamed(performance) && !saysMore(name ?? '', performance)),
         row.text('event') || !start ? [] : then,
       ].find(those => those.length === 1) ?? []
     if (sure) return () => meantAs(sure)
 
     const made: Meant | undefined =
       name && start && isTimed ? { name, start, areas: [], agencies: [] } : undefined
-    const near = start ? onDay.filter(own => then.includes(own) || isNamed(own)) : []
+    const near = start ? onDay.filter(performance => then.includes(performance) || isNamed(performance)) : []
     const orReject = (meant: Meant | undefined) => {
       if (!meant)
         throw new Rejection(
@@ -127,10 +127,10 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       return made ?? untimed
     }
     // For a show that is still to come, a past day may be that of the sale.
-    if (untimed && !performances.some(own => isNamed(own) && Date.parse(own.start) > nowMs))
+    if (untimed && !performances.some(performance => isNamed(performance) && Date.parse(performance.start) > nowMs))
       return () => (reading.ask('history', dated(untimed, timeZone)) === 'make' ? make() : undefined)
-    const awayMs = (own: VenuePerformance) =>
-      Math.abs(Date.parse(own.start) - (start ? Date.parse(start) : nowMs))
+    const awayMs = (performance: VenuePerformance) =>
+      Math.abs(Date.parse(performance.start) - (start ? Date.parse(start) : nowMs))
     const offered = (near.length > 0 ? near : performances)
       .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || awayMs(a) - awayMs(b))
       .slice(0, offeredAtMost)
@@ -140,7 +140,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       about: said,
       own: (made ?? untimed) ? undefined : ['none'],
       named: () =>
-        offered.map((own): [string, string] => [own.eventId, `${dated(own, timeZone)}, ${own.location}`]),
+        offered.map((performance): [string, string] => [performance.eventId, `${dated(performance, timeZone)}, ${performance.location}`]),
       usual: isOtherThing
         ? undefined
         : likely && !other
@@ -155,7 +155,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
         said ? '' : (row.whole().split('\n').find(Boolean) ?? ''),
         question,
       )
-      const chosen = offered.find(own => own.eventId === answer)
+      const chosen = offered.find(performance => performance.eventId === answer)
       return orReject(chosen ? meantAs(chosen) : answer === 'make' ? make() : undefined)
     }
   }

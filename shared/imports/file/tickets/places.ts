@@ -47,8 +47,8 @@ export function standingNamed(areas: readonly VenueArea[], ...texts: string[]): 
   // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
   const [{ own: named } = { own: undefined }] = areas
     .filter(({ sectionId }) => !sectionId)
-    .flatMap(own =>
-      [own.name, ...(own.ticketNames ?? [])].map(name => ({ own, name: joined(name.split(' · ')[0] ?? '') })),
+    .flatMap(area =>
+      [area.name, ...(area.ticketNames ?? [])].map(name => ({ own: area, name: joined(name.split(' · ')[0] ?? '') })),
     )
     .filter(
       ({ name }) =>
@@ -72,7 +72,7 @@ function sectionWished(areas: readonly VenueArea[], text: string): VenueArea | u
   const namedIn = (words: string) => sections.filter(({ name }) => ` ${words} `.includes(` ${folded(name)} `))
   const [section] = namedIn(wanted(text)).sort((a, b) => b.name.length - a.name.length)
   const unwanted = namedIn(folded(text))
-  return section ?? (unwanted[0] && sections.find(own => !unwanted.includes(own)))
+  return section ?? (unwanted[0] && sections.find(section => !unwanted.includes(section)))
 }
 
 const isArticleAt = (areas: readonly VenueArea[], text: string): boolean =>
@@ -104,15 +104,15 @@ export function areaFor(
   const said = askedFor.get(reading) ?? new Map<string, string>()
   const [about, offered] = [
     (isArticle && priceName) || (area ?? priceName),
-    `${standing.map(own => own.areaId)} ${standing.length < areas.length}`,
+    `${standing.map(area => area.areaId)} ${standing.length < areas.length}`,
   ]
   askedFor.set(reading, said.set(about, said.get(about) ?? offered))
   const { answer } = reading.askAbout('no-seat', performance, {
     about: said.get(about) === offered ? about : [about, performance].filter(Boolean).join(', '),
     own: standing.length < areas.length ? undefined : ['note'],
-    named: () => standing.map(own => [own.areaId, own.name || priceName]),
+    named: () => standing.map(area => [area.areaId, area.name || priceName]),
     isInDoubt: isUnlikeSeated && !isArticle && standing.length === 0,
     usual: isArticle ? 'note' : (standing[0]?.areaId ?? 'free'),
   })
-  return answer === 'note' ? undefined : { areaId: standing.find(own => own.areaId === answer)?.areaId }
+  return answer === 'note' ? undefined : { areaId: standing.find(area => area.areaId === answer)?.areaId }
 }

@@ -12,7 +12,7 @@ const saysNothing =
 export const requestIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): string =>
   [...row.headed('row'), ...row.headed('seat')]
     .filter(
-      ({ cell }) => !saysNothing.test(joined(cell)) && areas.every(own => joined(own.name) !== joined(cell)),
+      ({ cell }) => !saysNothing.test(joined(cell)) && areas.every(area => joined(area.name) !== joined(cell)),
     )
     .map(({ heading, cell }) => `${heading}: ${cell}`)
     .join(', ')
@@ -26,8 +26,8 @@ export function rowWished(row: Row<'tickets'>, areas: readonly VenueArea[], { se
     )?.[1]
   const [found, other] = areas.flatMap(({ areaId, sectionId = '' }) =>
     (sections[sectionId] ?? [])
-      .filter(own => label && labelKey(own.label) === labelKey(label))
-      .map(({ seats }) => ({ areaId, among: seats.map(own => own.slot) })),
+      .filter(row => label && labelKey(row.label) === labelKey(label))
+      .map(({ seats }) => ({ areaId, among: seats.map(seat => seat.slot) })),
   )
   return other ? undefined : found
 }

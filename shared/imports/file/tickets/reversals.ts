@@ -13,12 +13,12 @@ const isOn = (one: Ticket, other: Ticket) => one.areaId === other.areaId && one.
 function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined {
   const left = [...sale.tickets]
   const found = returned.flatMap(ticket => {
-    const isOwnCode = (own: Ticket) => ticket.code !== undefined && own.code === ticket.code
-    const fits = (own: Ticket) =>
-      isOn(own, ticket) && (own.slot !== undefined || !ticket.code || !own.code || own.isCodeShared)
+    const isOwnCode = (candidate: Ticket) => ticket.code !== undefined && candidate.code === ticket.code
+    const fits = (candidate: Ticket) =>
+      isOn(candidate, ticket) && (candidate.slot !== undefined || !ticket.code || !candidate.code || candidate.isCodeShared)
     const at = [
-      left.findIndex(own => isOwnCode(own) && !own.isCodeShared),
-      left.findLastIndex(own => fits(own) && own.priceName === ticket.priceName),
+      left.findIndex(candidate => isOwnCode(candidate) && !candidate.isCodeShared),
+      left.findLastIndex(candidate => fits(candidate) && candidate.priceName === ticket.priceName),
       left.findLastIndex(fits),
     ].find(n => n >= 0)
     return at === undefined ? [] : left.splice(at, 1)
@@ -28,15 +28,15 @@ function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined 
 
 /** What is left of a sale keeps its party's barcode. @returns the tickets that go */
 function takeFrom(sale: Sold, gone: Ticket[], refund: Sold): Ticket[] {
-  const left = sale.tickets.filter(own => !gone.includes(own))
+  const left = sale.tickets.filter(ticket => !gone.includes(ticket))
   const shares = pricesLeft(refund, gone, left)
-  const { code, isCodeShared } = gone.find(own => own.isCodeShared) ?? {}
-  sale.tickets = left.map((own, n) => ({
-    ...own,
-    priceMinor: shares[n] ?? own.priceMinor,
+  const { code, isCodeShared } = gone.find(ticket => ticket.isCodeShared) ?? {}
+  sale.tickets = left.map((ticket, n) => ({
+    ...ticket,
+    priceMinor: shares[n] ?? ticket.priceMinor,
     ...(n === 0 && code && { code, isCodeShared, partyCode: undefined }),
   }))
-  return gone.map(own => (own.isCodeShared ? { ...own, code: undefined, isCodeShared: undefined } : own))
+  return gone.map(ticket => (ticket.isCodeShared ? { ...ticket, code: undefined, isCodeShared: undefined } : ticket))
 }
 
 /** A row that takes tickets back. */
@@ -57,7 +57,7 @@ function settle({ entry, name }: Return, sales: readonly Sold[], reading: Readin
     const isOfTickets = sale.order.key === entry.order.key && refundsOtherSum(entry, gone)
     return isSameSum || isOfTickets ? { sale, gone, isSameSum } : []
   })
-  const { sale, gone = [], isSameSum } = found.findLast(own => own.isSameSum) ?? found.at(-1) ?? {}
+  const { sale, gone = [], isSameSum } = found.findLast(candidate => candidate.isSameSum) ?? found.at(-1) ?? {}
   if (!sale) return false
   if (!isSameSum) reading.ask('other-refund', name)
   if (gone.length < sale.tickets.length)
@@ -72,8 +72,8 @@ const takesBack = /refund|return|cancel|storno|rückgabe|erstatt/i
 function keysOf({ performance, order, tickets: [first] }: Sold): string[] {
   const of = typeof performance === 'string' ? performance : `${performance.name} ${performance.start}`
   const ticket = first?.code ?? (first?.slot !== undefined && `${first.areaId} ${first.slot}`)
-  return [`#${order.key}`, order.buyer ? `@${order.buyer.name}` : ticket].flatMap(own =>
-    own ? `${of} ${own}` : [],
+  return [`#${order.key}`, order.buyer ? `@${order.buyer.name}` : ticket].flatMap(key =>
+    key ? `${of} ${key}` : [],
   )
 }
 
@@ -88,11 +88,11 @@ export function openReversals(reading: Reading) {
       const [key = '', ...more] = keysOf(sale)
       for (const own of [key, ...more]) if (!sales.get(own)?.push(sale)) sales.set(own, [sale])
       const soldAt = sale.at ?? sale.order.at
-      const isSettled = (own: Return) =>
+      const isSettled = (reversal: Return) =>
         sale.state !== 'cancelled' &&
-        (!reading.venue.hasOldTickets || (soldAt && own.at && soldAt < own.at)) &&
-        settle(own, [sale], reading)
-      if (waiting.has(key)) waiting.set(key, waiting.get(key)?.filter(own => !isSettled(own)) ?? [])
+        (!reading.venue.hasOldTickets || (soldAt && reversal.at && soldAt < reversal.at)) &&
+        settle(reversal, [sale], reading)
+      if (waiting.has(key)) waiting.set(key, waiting.get(key)?.filter(reversal => !isSettled(reversal)) ?? [])
     },
     /**
      * @returns the tickets that an earlier file may have brought; undefined if a whole row is cancelled in their place

@@ -136,7 +136,7 @@ export function saleReader(
     // A family's ticket is one for each of its seats, and they share its price.
     if (
       seats.length > sale.tickets &&
-      forSeveral.test([...row.all('priceName'), ...row.party().map(own => own.priceName)].join(' '))
+      forSeveral.test([...row.all('priceName'), ...row.party().map(group => group.priceName)].join(' '))
     )
       sale.tickets = seats.length
     const hasOneCode = codes.length === 1 && sale.tickets > 1
@@ -176,8 +176,8 @@ export function saleReader(
     if (seats.length > 0 && !isOnPlan && meant.areas.length > 0) reading.ask('no-plan', shown)
     const party = row
       .party()
-      .filter(own => own.priceName && !/^(tickets?|seats?|karten?)$/i.test(own.priceName))
-    const names = party.flatMap(own => Array<string>(Math.min(own.count, sale.tickets)).fill(own.priceName))
+      .filter(group => group.priceName && !/^(tickets?|seats?|karten?)$/i.test(group.priceName))
+    const names = party.flatMap(group => Array<string>(Math.min(group.count, sale.tickets)).fill(group.priceName))
     const inAreas =
       isOnPlan || row.text('area') ? [] : names.map(name => standingNamed(meant.areas, name)?.areaId)
     const anywhere =
@@ -198,7 +198,7 @@ export function saleReader(
       return undefined
     }
     const sections = meant.areas.filter(
-      own => own.sectionId && own.areaId === (anywhere.areaId ?? own.areaId),
+      area => area.sectionId && area.areaId === (anywhere.areaId ?? area.areaId),
     )
     const hasRequest = !seats[0] && !isVoid && sections.length > 0
     if (hasRequest && requestIn(row, meant.areas))

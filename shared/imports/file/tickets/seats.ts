@@ -61,7 +61,7 @@ function groupsIn(cell: string): string[] {
         { length: Math.min(to - from + 1, rangeAtMost) },
         (_, n) => `${Number(from) + n}`,
       )
-      return row + left.filter(own => !without.match(/\d+/g).includes(own)).join(', ')
+      return row + left.filter(number => !without.match(/\d+/g).includes(number)).join(', ')
     })
     .replace(/(?<=\d) ?\(\D*\)/g, '')
     .replace(/(?<=^|[ ,])([A-Z]{1,2})(?:-|: )(?=\d)/gi, '$1')
@@ -90,14 +90,14 @@ function eachIn(cell: string, hasRow: boolean): string[] {
     /^(\D*\p{L}{3}(?:,? row [a-z]{1,2})?(?:,? seats?)?)[,:]? (.+)$/iu.exec(cell) ??
     []
   const several = before ? eachIn(seats, hasRow || /\b(row|reihe)\b/i.test(before)) : []
-  if (several.length > 1) return several.map(own => `${before} ${own}`)
+  if (several.length > 1) return several.map(seat => `${before} ${seat}`)
   const [, row = '', from, to] = /^([a-z]{0,2}) ?(\d+) ?[-–] ?\1?(\d+)$/i.exec(cell) ?? []
   const count = Number(to) - Number(from) + 1
   if ((hasRow || row) && count > 1 && count <= rangeAtMost)
     return Array.from({ length: count }, (_, n) => `${row}${Number(from) + n}`)
   // In `D5/6` the numbers follow each other. In `3/12` the first is the row.
   const numbers = cell.split('/').map(part => Number(/\d+$/.exec(part.trim())?.[0]))
-  const areNeighbours = numbers.slice(1).every((own, n) => [1, 2].includes(own - (numbers[n] ?? 0)))
+  const areNeighbours = numbers.slice(1).every((number, n) => [1, 2].includes(number - (numbers[n] ?? 0)))
   const [first = '', ...more] = (hasRow ? cell.replace(/(?<=\d)\s(?=\d)/g, ',') : cell).split(
     areNeighbours ? / ?[,;+&/] ?| and | und / : / ?[,;+&] ?| and | und /,
   )
@@ -228,14 +228,14 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatSaid)
   if (said.area && areas.length === 0 && seated.length > 1) {
     const question = {
       about: said.area,
-      named: () => seated.map((own): [string, string] => [own.areaId, own.name]),
+      named: () => seated.map((area): [string, string] => [area.areaId, area.name]),
       // Such words are rather a remark than a name.
       isInDoubt: /^\p{Ll}/u.test(said.area),
     }
     const { answer } = reading.askAbout('area', seatText(said), question)
     areas = seated.filter(({ areaId }) => areaId === answer)
   }
-  const like = (own: SeatSaid) => seatsLike(venue, areas.length > 0 ? areas : seated, own)
+  const like = (seat: SeatSaid) => seatsLike(venue, areas.length > 0 ? areas : seated, seat)
   // `4B` is seat 4 of row B, unless the plan has such a seat.
   const [, seat = '', letters = ''] = /^(\d+)(\p{L}{1,2})$/u.exec(said.row ? '' : said.seat) ?? []
   const [found, other] =
@@ -258,7 +258,7 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatSaid)
   question.unknown ??= { areas: seated, seats: new Set() }
   question.unknown.seats.add(labelKey(said.seat))
   if (question.answer === 'free') return {}
-  const { area, row } = rows.find(own => rowKey(own.area, own.row) === question.answer) ?? {}
+  const { area, row } = rows.find(row => rowKey(row.area, row.row) === question.answer) ?? {}
   const slot = row?.seats.find(({ label }) => labelKey(label) === labelKey(said.seat))?.slot
   if (!area || slot === undefined) throw new Rejection('no-seat', seatText(said))
   return { areaId: area.areaId, slot }
@@ -278,8 +278,8 @@ export function seatsOnPlan(
       throw error
     }
   })
-  return found.map(own => {
-    if (own instanceof Rejection) throw own
-    return own
+  return found.map(result => {
+    if (result instanceof Rejection) throw result
+    return result
   })
 }

@@ -170,7 +170,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
     noted && meaning(noted),
     !isOpen && isCalledPaid && !noted && debt && reading.origin !== ownSystem && meaning(shortened(debt)),
     waiting && meaning(waiting),
-  ].flatMap(own => own || [])
+  ].flatMap(state => state || [])
 }
 
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. `worthOf` gives their prices together. */

@@ -3,8 +3,8 @@ import { read } from '../../../testing/ticket-sheets'
 import type { Answers } from '../questions'
 
 const pricesIn = (lines: string[], answers?: Answers) =>
-  read(lines, answers).entries.flatMap(own =>
-    own.state === 'paid' ? own.tickets.map(one => one.priceMinor) : [],
+  read(lines, answers).entries.flatMap(entry =>
+    entry.state === 'paid' ? entry.tickets.map(one => one.priceMinor) : [],
   )
 
 it.each(['Price (pence)', 'price_cents'])('reads the sums under %s as cents', heading => {
@@ -45,7 +45,7 @@ it('asks about a row with nothing under the sum paid', () => {
 it('shares what was paid of an order, where each of its rows repeats that', () => {
   const rows = ['K1,Gala,F1,18,36', 'K1,Gala,F2,18,36', 'K2,Gala,F3,18,20', 'K2,Gala,F4,18,20']
   const { entries } = read(['Order,Event,Seat,Price,Amount paid', ...rows], { 'part-paid': 'unpaid' })
-  expect(entries.map(own => [own.state, own.order.paidMinor])).toEqual([
+  expect(entries.map(entry => [entry.state, entry.order.paidMinor])).toEqual([
     ...Array(2).fill(['paid', undefined]),
     ...Array(2).fill(['unpaid', 20_00]),
   ])
@@ -67,7 +67,7 @@ it.each([
 it('reads a sum among the yeses and noes under Paid', () => {
   const rows = ['K1,Gala,F1,60,Yes', 'K2,Gala,F2,60,€30', 'K3,Gala,F3,60,No']
   expect(
-    read(['Order,Event,Seat,Total,Paid', ...rows]).entries.map(own => [own.state, own.order.paidMinor]),
+    read(['Order,Event,Seat,Total,Paid', ...rows]).entries.map(entry => [entry.state, entry.order.paidMinor]),
   ).toEqual([
     ['paid', undefined],
     ['unpaid', 30_00],
@@ -284,7 +284,7 @@ it('rejects sums that do not add up to the price', () => {
     ],
     { 'part-paid': 'unpaid' },
   )
-  expect([entries.map(own => own.order.paidMinor), reasons]).toEqual([
+  expect([entries.map(entry => entry.order.paidMinor), reasons]).toEqual([
     [30_00],
     ['2 unbalanced', '3 unbalanced'],
   ])

@@ -85,11 +85,11 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
 function looksLikeTotal(row: TicketRow, tickets: number, { venue }: Reading): boolean {
   const minor = row.minor('price', currencyOf(row)) ?? 0
   const prices = venue.performances.flatMap(
-    own => (areAlike(own.name, row.text('event') ?? '') && own.prices) || [],
+    performance => (areAlike(performance.name, row.text('event') ?? '') && performance.prices) || [],
   )
   const isOdd =
-    !prices.includes(minor) && (prices.includes(minor / tickets) || prices.every(own => own < minor))
-  return row.party().filter(own => own.count > 0).length > 1 || (prices.length > 0 && isOdd)
+    !prices.includes(minor) && (prices.includes(minor / tickets) || prices.every(price => price < minor))
+  return row.party().filter(group => group.count > 0).length > 1 || (prices.length > 0 && isOdd)
 }
 
 /** The price of each ticket of a party, if the headings of its columns have them all, such as `Adults @ £12`. */
@@ -97,7 +97,7 @@ export function partyPricesOf(row: TicketRow, currency: string): number[] | unde
   const prices = row
     .party()
     .flatMap(({ count, price = '' }) => Array<number | undefined>(count).fill(minorIn(price, currency)))
-  return prices.length > 0 && prices.every(own => own !== undefined) ? prices : undefined
+  return prices.length > 0 && prices.every(price => price !== undefined) ? prices : undefined
 }
 
 /**
@@ -133,10 +133,10 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
   /** Whether a sum has the row's fees and donations in it. */
   function hasFee(row: TicketRow): boolean {
     const [{ heading = '', cell = '' } = {}] = [...row.headed('total'), ...row.headed('paidSum')]
-    const [total, paid, ...others] = [row.text('total'), row.text('paidSum'), ...row.all('fee')].map(own =>
-      minorIn(own ?? '', currencyOf(row)),
+    const [total, paid, ...others] = [row.text('total'), row.text('paidSum'), ...row.all('fee')].map(cell =>
+      minorIn(cell ?? '', currencyOf(row)),
     )
-    const wasPaidOnTop = total && paid === total + sum(others.map(own => own ?? 0))
+    const wasPaidOnTop = total && paid === total + sum(others.map(amount => amount ?? 0))
     if (wasPaidOnTop || /ticket|sub/i.test(heading)) return false
     const example = hasOrderSum(row, reading) ? nameIn(row) : [cell, ...row.all('fee')].join(' − ')
     if (!fees.has(row)) fees.set(row, reading.ask('fee-in-sum', example ?? ''))
@@ -164,7 +164,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
     const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
     const offs = price ? discountsSaid(row, price, tickets, currency) : []
-    const onTopMinor = [feeMinor, feeMinor * tickets].find(own => own > 0 && offs.includes(own - overMinor))
+    const onTopMinor = [feeMinor, feeMinor * tickets].find(fee => fee > 0 && offs.includes(fee - overMinor))
     const isFeeOnTop = onTopMinor !== undefined
     // Beside a discount that the row does not give as a sum, its price cannot show whether the fee is in its total.
     const mayHaveFee =
@@ -249,7 +249,7 @@ export function isOnlyExtras(row: TicketRow): boolean {
     minorIn(cell ?? '', currencyOf(row)),
   )
   const isUncounted = (row.has('quantity') || row.has('people')) && !row.tickets() && !row.text('seat')
-  return isUncounted && Boolean(total) && total === sum(extras.map(own => own ?? 0))
+  return isUncounted && Boolean(total) && total === sum(extras.map(extra => extra ?? 0))
 }
 
 /** Whether a row says what its tickets cost, and not only what was paid. */
@@ -284,7 +284,7 @@ export function overpaidIn(
 ): string | undefined {
   const [{ heading = '', cell = '' } = {}] = row.headed('paidSum')
   const [paid = 0, ...others] = [cell, ...row.all('fee'), ...row.all('refunded')].map(
-    own => minorIn(own, currency) ?? 0,
+    text => minorIn(text, currency) ?? 0,
   )
   const isOver = hasOwnPrice(row, currency) && paid > minor + sum(others) * (row.tickets() || 1)
   return isOver ? [heading || row.headed('isPaid')[0]?.heading, cell].filter(Boolean).join(': ') : undefined

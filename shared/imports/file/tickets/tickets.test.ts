@@ -118,7 +118,7 @@ it('makes past performances as history, on the plan that has their seats or with
     '4,Next Play,2028-02-01 19:30,F1,1',
   ]
   const { entries, reasons } = read(lines)
-  expect(entries.map(own => own.performance)).toMatchObject([
+  expect(entries.map(entry => entry.performance)).toMatchObject([
     { plan: { hallId: 'main' } },
     { capacity: 7 },
     { capacity: 7 },
@@ -142,7 +142,7 @@ it('makes a reservation of what is outstanding, asks about a part, and reads a d
   ]
   expect(read(lines).asked['part-paid']).toBe('open')
   const { entries } = read(lines, { 'part-paid': 'unpaid' })
-  expect(entries.map(own => `${own.order.number} ${own.state} ${own.tickets[0]?.priceMinor}`).sort()).toEqual(
+  expect(entries.map(entry => `${entry.order.number} ${entry.state} ${entry.tickets[0]?.priceMinor}`).sort()).toEqual(
     ['A paid 1250', 'B unpaid 1250', 'C unpaid 1250', 'D cancelled 1250'],
   )
 })
@@ -155,7 +155,7 @@ it('takes a row with a minus for a refund, also of a row above it', () => {
     'B,72,Salt Road,F2,1,(18.00)',
     'C,73,Salt Road,F3,1,"18,-"',
   ])
-  expect(entries.map(own => `${own.order.number} ${own.state}`)).toEqual([
+  expect(entries.map(entry => `${entry.order.number} ${entry.state}`)).toEqual([
     'A cancelled',
     'B cancelled',
     'C paid',
@@ -193,7 +193,7 @@ it('refuses more seats than tickets', () => {
 it('asks what an empty cell under “Paid” means', () => {
   const lines = ['Event,Seat,Paid', 'Salt Road,F1,Y', 'Salt Road,F2,']
   expect(read(lines).asked.unticked).toBe('open')
-  expect(read(lines, { unticked: 'unpaid' }).entries.map(own => own.state)).toEqual(['paid', 'unpaid'])
+  expect(read(lines, { unticked: 'unpaid' }).entries.map(entry => entry.state)).toEqual(['paid', 'unpaid'])
 })
 
 it('asks whether a second standing row with the same barcode is a further ticket, and takes no Mrs for a title', () => {
@@ -213,9 +213,9 @@ it('asks what a price is for where it grows with the seats, and gives a booking�
     'Salt Road,F9,22,',
   ]
   expect(read(lines).asked).toMatchObject({ 'price-of': 'open', 'one-code': 'first' })
-  const tickets = read(lines, { 'price-of': 'row' }).entries.flatMap(own => own.tickets)
-  expect(tickets.map(own => own.priceMinor)).toEqual(Array(7).fill(22_00))
-  expect(tickets.flatMap(own => own.code ?? [])).toEqual(['77'])
+  const tickets = read(lines, { 'price-of': 'row' }).entries.flatMap(entry => entry.tickets)
+  expect(tickets.map(ticket => ticket.priceMinor)).toEqual(Array(7).fill(22_00))
+  expect(tickets.flatMap(ticket => ticket.code ?? [])).toEqual(['77'])
 })
 
 it('guesses no seat, no weekday and no place for what may be an article, and goes by a line’s total', () => {
@@ -244,7 +244,7 @@ it('reads a booking sheet with a count for each price, days without a year, and 
     'Cy Fry,Late Club,21 June,1,,15',
     ',,,5,1,90',
   ])
-  expect(entries.map(own => [own.performance, own.tickets.length])).toEqual([
+  expect(entries.map(entry => [entry.performance, entry.tickets.length])).toEqual([
     ['gig', 3],
     ['club', 2],
   ])
@@ -256,7 +256,7 @@ it('parts two barcodes at a space, and reads a face value as the price', () => {
     'Event,Qty,Barcode,Face value,Total paid',
     'Loud Night,2,MB800007 MB800008,20,10',
   ])
-  expect([entries[0]?.tickets.map(own => own.code), asked['part-paid']]).toEqual([
+  expect([entries[0]?.tickets.map(ticket => ticket.code), asked['part-paid']]).toEqual([
     ['MB800007', 'MB800008'],
     'open',
   ])
@@ -337,7 +337,7 @@ it('leaves a booking fee out of the tickets’ prices, however many a row has', 
     '1,Gala,F1-2,20,1.50,41.50',
     '2,Gala,F3,20,1.50,21.50',
   ])
-  expect(entries.flatMap(({ tickets }) => tickets.map(own => own.priceMinor))).toEqual([20_00, 20_00, 20_00])
+  expect(entries.flatMap(({ tickets }) => tickets.map(ticket => ticket.priceMinor))).toEqual([20_00, 20_00, 20_00])
 })
 
 it('knows a door list for a list of tickets', () => {

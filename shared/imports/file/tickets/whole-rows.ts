@@ -29,15 +29,15 @@ export function wholeRowsIn(
         .map(range =>
           range
             .split(/ ?[-–] ?| to /)
-            .map(end => rows.findIndex(own => labelKey(own.label) === labelKey(end))),
+            .map(end => rows.findIndex(row => labelKey(row.label) === labelKey(end))),
         )
       return ranges.flat().includes(-1)
         ? []
         : ranges
             .flatMap(ends => rows.slice(Math.min(...ends), Math.max(...ends) + 1))
-            .flatMap(own => own.seats.map(seat => ({ area: name, row: own.label, seat: seat.label })))
+            .flatMap(row => row.seats.map(seat => ({ area: name, row: row.label, seat: seat.label })))
     })
-  const [seats, other] = inEach.filter(own => own.length > 0)
+  const [seats, other] = inEach.filter(seats => seats.length > 0)
   // A row's label beside an empty seat may only be a wish.
   if (!inSeat && (other || row.tickets() !== seats?.length || !seats)) return undefined
   if (!seats || other) throw new Rejection('no-seat', cell)

@@ -25,8 +25,8 @@ export const restoreText: Catalogue['restoreText'] = {
     backup: (venue, orders, last) =>
       `${venue ? `Sicherung von „${venue}“` : 'Sicherung'}: ${counted(orders, 'Auftrag', 'Aufträge')}${last ? `, letzte Änderung ${last}` : ''}`,
     foreign: venue => `Diese Sicherung gehört zu einem anderen Haus${venue ? `: „${venue}“` : ''}`,
-    foreignMore: own =>
-      `Sie ersetzt ${own ? `„${own}“` : 'dieses Haus'} an allen Kassen und übernimmt weder Verkäufe noch Personen oder Kassen. ` +
+    foreignMore: venueName =>
+      `Sie ersetzt ${venueName ? `„${venueName}“` : 'dieses Haus'} an allen Kassen und übernimmt weder Verkäufe noch Personen oder Kassen. ` +
       'Sie brauchen ein Admin-Passwort des anderen Hauses, auch für den Weg zurück. Spielen Sie dafür die neueste Sicherung dieses Hauses ein.',
     faulty: errors => `Die Prüfung hat in dieser Sicherung ${count(errors)} Fehler gefunden`,
     faultyMore: 'Wählen Sie möglichst eine frühere.',

@@ -80,7 +80,7 @@ export const productionText: Catalogue['productionText'] = {
   overlap: {
     title: n =>
       isOne(n) ? 'Der Saal ist zu dieser Zeit belegt' : `Der Saal ist an ${count(n)} dieser Termine belegt`,
-    line: (own, name, where, when) => `${own}: ${name} ist ab ${when} in ${where}`,
+    line: (date, name, where, when) => `${date}: ${name} ist ab ${when} in ${where}`,
     rule: hours => `Eine Veranstaltung ohne Ende belegt ihren Saal für ${count(hours)} Stunden.`,
     back: 'Zurück',
     drop: n => (isOne(n) ? 'Diesen Termin auslassen' : 'Diese Termine auslassen'),

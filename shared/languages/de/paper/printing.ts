@@ -8,7 +8,7 @@ const papers = (job: PaperJob) =>
       job.tickets && tickets(job.tickets),
       job.gifts && counted(job.gifts, 'Geschenkkarte', 'Geschenkkarten'),
       job.receipt && 'Beleg',
-    ].flatMap(own => own || []),
+    ].flatMap(part => part || []),
   )
 
 const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)

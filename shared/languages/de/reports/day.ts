@@ -272,7 +272,7 @@ export const accountsText: Catalogue['accountsText'] = {
       'Ihre Änderungen an den Konten sind nicht gespeichert. Die Datei hätte die alten Nummern und Namen.',
     fileAnswers: { yes: 'Alte Konten verwenden', no: 'Abbrechen' },
     shared: (accounts, by) =>
-      `${listOf(accounts.map(own => `„${own}“`))} teilen sich „${by}“; das Programm Ihrer Buchhaltung kann sie daher zusammenzählen.`,
+      `${listOf(accounts.map(account => `„${account}“`))} teilen sich „${by}“; das Programm Ihrer Buchhaltung kann sie daher zusammenzählen.`,
     answers: { yes: 'Trotzdem speichern', no: 'Korrigieren' },
     noTax: 'Xeros Steuersatz für Zeilen ohne Steuer',
     noTaxHint: 'Jede Zeile erhält ihn, damit Xero die Steuer nicht noch einmal aufschlägt.',

@@ -28,8 +28,8 @@ export const restoreText = {
     backup: (venue: string | undefined, orders: number, last: string | undefined) =>
       `${venue ? `Backup of “${venue}”` : 'Backup'}: ${counted(orders, 'order')}${last ? `, last change ${last}` : ''}`,
     foreign: (venue: string | undefined) => `This backup is from another venue${venue ? `: “${venue}”` : ''}`,
-    foreignMore: (own: string | undefined) =>
-      `It will replace ${own ? `“${own}”` : 'this venue'} on every till. Your current sales, users, customers and tills will not be carried over. ` +
+    foreignMore: (venueName: string | undefined) =>
+      `It will replace ${venueName ? `“${venueName}”` : 'this venue'} on every till. Your current sales, users, customers and tills will not be carried over. ` +
       'You will need an admin password for the other venue, even to switch back. To switch back, restore this venue’s latest backup.',
     faulty: (errors: number) => `The check found ${counted(errors, 'error')} in this backup`,
     faultyMore: 'Choose an earlier one if you can.',

@@ -161,8 +161,8 @@ export const finding = {
   planMissing: (key: string) => `${key} does not exist`,
   noSection: (sectionId: string) => `there is no section ${sectionId}`,
   ledgerLeft: 'its ledger still exists',
-  otherLease: (own: string, ofBasket: string) =>
-    `is attached to lease ${own}, but its basket is attached to ${ofBasket}`,
+  otherLease: (lease: string, ofBasket: string) =>
+    `is attached to lease ${lease}, but its basket is attached to ${ofBasket}`,
   leaseOver: (lease: string) => `lease ${lease} has expired, but these keys still exist`,
   notInOutbox: 'is not in the outbox',
   noMail: 'has no matching email',
@@ -178,8 +178,8 @@ export const finding = {
     `only ${tendered} was tendered for a payment of ${amount}`,
   waitsForNoCard: 'is awaiting payment, but has no pending card payment',
   mayBeCharged: (status: string, amount: number) => `is ${status}, but ${amount} may still be charged for it`,
-  otherCurrency: (own: string, eventId: string, ofEvent: string) =>
-    `is in ${own}, but event ${eventId} is in ${ofEvent}`,
+  otherCurrency: (currency: string, eventId: string, ofEvent: string) =>
+    `is in ${currency}, but event ${eventId} is in ${ofEvent}`,
   orderNumberWrong: (number: string, till: string) =>
     `"${number}" is not a valid order number for till ${till}`,
   invoiceNumberWrong: (number: string, till: string) =>
@@ -203,7 +203,7 @@ export const finding = {
   keptTwice: (key: string) => `contains ${key} twice`,
   isBlock: (key: string) => `${key} is a block`,
   otherOwner: (key: string, owner: string) => `${key} is owned by ${owner}`,
-  ownerDiffers: (own: string, ofOwner: string) => `has "${own}", but its owner has "${ofOwner}"`,
+  ownerDiffers: (actual: string, ofOwner: string) => `has "${actual}", but its owner has "${ofOwner}"`,
   keptForNobody: (sale: string) => `is blocked for ${sale}, which is not awaiting a decision`,
   otherAddress: (username: string) => `${username} has a different email address`,
   addressNotKept: 'its email address has no matching index entry',
@@ -226,11 +226,11 @@ export const finding = {
   sameSpot: (key: string) => `occupies the same space as ${key}`,
   keptWithoutMove: 'is set aside for a customer, but no move is in progress',
   postingUnbalanced: (money: number, due: number) => `its payments total ${money}, but should total ${due}`,
-  runningTotalWrong: (own: number, due: number) => `its running total is ${own}, but should be ${due}`,
+  runningTotalWrong: (actual: number, due: number) => `its running total is ${actual}, but should be ${due}`,
   notedTimes: (shift: number, times: number) =>
     `is included in shift ${shift} ${times} times instead of once`,
   orderLeaves: (rest: string) => `the order differs from its postings by ${rest}`,
-  orderDiffers: (own: string, ofOrder: string) => `has "${own}", but its order has "${ofOrder}"`,
+  orderDiffers: (actual: string, ofOrder: string) => `has "${actual}", but its order has "${ofOrder}"`,
   noOrderOfBuyer: 'this customer has no such order for this event',
   numberUnrecorded: (number: string) => `there is no audit record for ${number}`,
   foundElsewhere: (number: string, subject: string) => `the audit record for ${number} refers to ${subject}`,
@@ -253,7 +253,7 @@ export const finding = {
   numberComesAfter: (series: string, number: number, before: number) =>
     `${series} number ${number} comes after ${before}`,
   noLedger: (till: string) => `till ${till} has audit records but no ledger`,
-  endDiffers: (own: number, ofLedger: number) => `ends at ${own}, but the ledger ends at ${ofLedger}`,
+  endDiffers: (actual: number, ofLedger: number) => `ends at ${actual}, but the ledger ends at ${ofLedger}`,
   otherHashThanRecord: (number: number) => `the ledger's hash does not match record ${number}`,
   saleUnrecorded: 'there is no audit record of its sale',
   saleRecordedOften: (records: number) => `there are ${records} audit records of its sale`,

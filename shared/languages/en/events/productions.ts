@@ -89,8 +89,8 @@ export const productionText = {
   overlap: {
     title: (n: number) =>
       isOne(n) ? 'The hall is in use at this time' : `The hall is in use on ${count(n)} of these dates`,
-    line: (own: string, name: string, where: string, when: string) =>
-      `${own}: ${name} is in ${where} from ${when}`,
+    line: (date: string, name: string, where: string, when: string) =>
+      `${date}: ${name} is in ${where} from ${when}`,
     rule: (hours: number) => `Events with no end time are assumed to last ${count(hours)} hours.`,
     back: 'Go back',
     drop: (n: number) => (isOne(n) ? 'Skip this date' : 'Skip these dates'),

@@ -5,7 +5,7 @@ type LastDocument = 'tickets' | 'receipt' | 'reservation' | 'invoice'
 
 const papers = ({ tickets, gifts, receipt }: PaperJob) => {
   const pieces = [tickets && counted(tickets, 'ticket'), gifts && counted(gifts, 'gift card')].flatMap(
-    own => own || [],
+    part => part || [],
   )
   return pieces.length === 0 ? 'Receipt' : listOf(receipt ? [...pieces, 'receipt'] : pieces)
 }

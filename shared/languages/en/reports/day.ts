@@ -278,7 +278,7 @@ export const accountsText = {
       'Your changes to the house’s accounts are not saved. The file would have the old numbers and names.',
     fileAnswers: { yes: 'Use the old accounts', no: 'Cancel' },
     shared: (accounts: string[], by: string) =>
-      `${listOf(accounts.map(own => `“${own}”`))} share “${by}”, so your accountant’s program may add them up.`,
+      `${listOf(accounts.map(account => `“${account}”`))} share “${by}”, so your accountant’s program may add them up.`,
     answers: { yes: 'Save anyway', no: 'Correct it' },
     noTax: 'Xero’s tax rate for lines without tax',
     noTaxHint: 'Every line gets it, so that Xero does not add the tax again.',

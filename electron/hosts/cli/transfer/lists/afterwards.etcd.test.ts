@@ -120,7 +120,7 @@ it('lets no part of an address and no old order replace a customer’s details, 
   await using _ = { [Symbol.asyncDispose]: venue.close }
   const bob = async () =>
     (await venue.foyer.staff.imports.all({ kind: 'customers' })).entries.find(
-      own => 'oldId' in own && own.oldId === '7',
+      entry => 'oldId' in entry && entry.oldId === '7',
     )
   await venue.imported('a.csv', [
     'Customer no,Name,Street,Town,Email',

@@ -12,8 +12,8 @@ import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 it('hands an agency its quota, reads its lists, shows what it owes, and warns until the final one', async () => {
@@ -146,7 +146,7 @@ it('takes a list as final only for its next performance', async () => {
   const list = ['Order,Event,Row,Seat,Price', 'A1,gala,1,1,30', 'A2,play,1,1,30']
   await venue.imported('a.csv', list, '--agency', agency, '--final', '--answers', 'final-for=next')
   const { quotas } = await venue.foyer.staff.imports.quotas({})
-  expect(Object.fromEntries(quotas.map(own => [own.eventId, own.isFinal]))).toEqual({
+  expect(Object.fromEntries(quotas.map(quota => [quota.eventId, quota.isFinal]))).toEqual({
     play: true,
     gala: false,
   })
@@ -157,7 +157,7 @@ it('takes a name in other capitals for the same agency', async () => {
   await holdQuota(venue, 'play')
   await imports.quotas({})
   await holdQuota(venue, 'gala', 'TICKET LINE')
-  expect((await imports.quotas({})).quotas.map(own => own.agency)).toEqual([agency, agency])
+  expect((await imports.quotas({})).quotas.map(quota => quota.agency)).toEqual([agency, agency])
 })
 
 it('names the hold whose seat a sold ticket takes', async () => {

@@ -15,8 +15,8 @@ import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 it('lets an agency refund what it took: it owes less, and no money leaves the venue', async () => {
@@ -54,7 +54,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ve
     await expect
       .poll(async () => (await orderWith(number)).refunds, { timeout: 20_000 })
       .toMatchObject([{ status: 'due', method: 'agency' }])
-  const atGala = async () => (await staff.imports.quotas({})).quotas.find(own => own.eventId === 'gala')
+  const atGala = async () => (await staff.imports.quotas({})).quotas.find(quota => quota.eventId === 'gala')
   const { owesMinor } = (await atGala()) ?? {}
   expect(await atGala()).toMatchObject({ dueMinor: owesMinor, sold: 2 })
   const { parties } = await staff.cancelling.concerned({ eventId: 'gala' })
@@ -78,7 +78,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ve
   })
   const { rows } = await staff.imports.statement({ agency })
   expect(
-    rows.map(own => [own.oldNumber, own.listedMinor, own.refundedMinor, own.refundedHere]).sort(),
+    rows.map(row => [row.oldNumber, row.listedMinor, row.refundedMinor, row.refundedHere]).sort(),
   ).toEqual([
     ['A1', 30_00, 30_00, 0],
     ['A2', 25_00, 25_00, 0],
@@ -181,7 +181,7 @@ it('lets an agency refund only its own price of one exchanged ticket, and offers
   ])
   await staff.events.cancel({ eventId: 'play' })
   await expect
-    .poll(async () => (await staff.imports.quotas({})).quotas.find(own => own.eventId === 'play'), {
+    .poll(async () => (await staff.imports.quotas({})).quotas.find(quota => quota.eventId === 'play'), {
       timeout: 20_000,
     })
     .toMatchObject({ dueMinor: 18_00, exchanged: ['A1'] })

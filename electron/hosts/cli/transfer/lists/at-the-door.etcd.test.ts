@@ -11,8 +11,8 @@ import { quietLog } from '../../../../tools/testing/log'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, scan, verdictOn } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, scan, verdictOn } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const imported = (name: string, ...rows: string[]) =>
@@ -218,7 +218,7 @@ it('lets the usher choose where one guest’s number is another’s barcode, or 
   await verdictOn('9901')
   await expect.poll(() => door.find({ text: '9900' }), { timeout: 10_000 }).toMatchObject({ isOldCode: true })
   const found = await door.find({ text: '4455' })
-  expect([found.isOldCode, found.parties.map(own => own.name)]).toEqual([
+  expect([found.isOldCode, found.parties.map(party => party.name)]).toEqual([
     undefined,
     ['Ole Brandt', 'Ida Varga'],
   ])

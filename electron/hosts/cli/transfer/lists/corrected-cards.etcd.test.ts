@@ -11,8 +11,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 /* A manager corrects her list of gift cards, and imports it again. */
 
 let venue: Importing
-ticketImportsForEachTest(answerOf, own => {
-  venue = own
+ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 it('warns of a gift card whose zeros were put back, and ends one that was only a test', async () => {
@@ -39,7 +39,7 @@ it('writes off a card that a later file has ended', async () => {
   await venue.imported('a.csv', ['Code,Balance,Expires', 'GC1001,20,2099-12-31'])
   await venue.imported('b.csv', ['Code,Balance,Expires', 'GC1001,20,2020-12-31'])
   const cards = await allUnder(venue.foyer.keys, keyspace.gift.prefix())
-  expect(cards.map(kv => keyspace.gift.read(kv)).filter(own => own.brought)).toMatchObject([
+  expect(cards.map(kv => keyspace.gift.read(kv)).filter(card => card.brought)).toMatchObject([
     { balanceMinor: 0 },
   ])
 })

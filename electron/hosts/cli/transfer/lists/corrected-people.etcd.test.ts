@@ -7,8 +7,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 /* A manager corrects her list of customers, and imports it again. */
 
 let venue: Importing
-const { orderWith } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 it('takes a corrected name, and corrections that come with the first numbers', async () => {
@@ -55,7 +55,7 @@ it('gives nobody the telephone number of another who has the same address', asyn
       'Name,Email,Phone,Newsletter',
       `${name},cat@example.org,01632 96010${answer === 'Y' ? 4 : 5},${answer}`,
     ])
-  const people = (await broughtOf(venue, keyspace.user)).map(own => `${own.name} ${own.phone}`)
+  const people = (await broughtOf(venue, keyspace.user)).map(customer => `${customer.name} ${customer.phone}`)
   expect(people.sort()).toEqual(['Cat Dean 01632 960103', 'Dan East 01632 960104'])
 })
 
@@ -64,7 +64,7 @@ it('puts an address that is somebody else’s into the notes of a customer who h
   await venue.imported('a.csv', [headings, '1,Tom Varga,home@example.org', '2,Ida Varga,'])
   const later = [headings, '1,Tom Varga,', '2,Ida Varga,home@example.org']
   expect(await venue.imported('b.csv', later)).toMatchObject({ written: 1 })
-  expect((await broughtOf(venue, keyspace.user)).find(own => own.name === 'Ida Varga')).toMatchObject({
+  expect((await broughtOf(venue, keyspace.user)).find(customer => customer.name === 'Ida Varga')).toMatchObject({
     notes: 'home@example.org',
   })
   expect(await venue.imported('c.csv', later)).toMatchObject({ written: 0 })
@@ -93,7 +93,7 @@ it('keeps apart two people of one surname who share an email address', async () 
   )
   await venue.imported('c.csv', ['Order,Event,Row,Seat,Name,Email', ...sold])
   const users = await broughtOf(venue, keyspace.user)
-  const named = (name: string) => users.find(own => own.name === name)
+  const named = (name: string) => users.find(user => user.name === name)
   expect(named('Ada Voss')).toMatchObject({ consents: { newsletter: { isGiven: true } } })
   expect([named('Ada Voss')?.notes, named('Cara Dunn')?.notes]).toEqual([undefined, undefined])
   expect(named('Max Voss')?.notes).toContain('Deceased')

@@ -11,8 +11,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 /* A manager corrects her programme, and imports it again. */
 
 let venue: Importing
-ticketImportsForEachTest(answerOf, own => {
-  venue = own
+ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const programme = (name: string, row: string, ...flags: string[]) =>
@@ -57,7 +57,7 @@ it('gives a further price to its section only, or as a sum off each, and exports
   const [{ eventId = '' } = {}] = await broughtOf(venue, keyspace.event)
   const types = await allUnder(venue.foyer.keys, keyspace.ticketType.prefix(`${eventId}`))
   expect(
-    types.map(kv => keyspace.ticketType.read(kv).prices.map(own => `${own.priceType} ${own.priceMinor}`)),
+    types.map(kv => keyspace.ticketType.read(kv).prices.map(price => `${price.priceType} ${price.priceMinor}`)),
   ).toEqual([
     ['adult 2000', 'child 1200', 'concession 1800'],
     ['adult 1500', 'child 800', 'concession 1300'],

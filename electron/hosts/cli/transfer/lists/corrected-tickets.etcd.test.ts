@@ -8,8 +8,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 /* A manager corrects her list of tickets, and imports it again. */
 
 let venue: Importing
-const { orderWith } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const programme = (name: string, row: string, ...flags: string[]) =>
@@ -29,7 +29,7 @@ it.each([
     await sheet('a.csv', 'reserved', 'reserved')
     await sheet('b.csv', ...states)
     const statuses = async () => [(await orderWith('770000')).status, (await orderWith('770001')).status]
-    expect(await statuses()).toEqual(states.map(own => (own === 'paid' ? 'sold' : own)))
+    expect(await statuses()).toEqual(states.map(state => (state === 'paid' ? 'sold' : state)))
     expect(await sheet('b.csv', ...states)).toMatchObject({ written: 0, unchanged: 2 })
     await venue.takenBack('b.csv')
     expect(await statuses()).toEqual(['reserved', 'reserved'])
@@ -79,7 +79,7 @@ it('names only the seats that a party loses, if its first ones go', async () => 
     /No longer valid: K1 .* 2 tickets .*€50.00/,
   )
   await sheet('b.csv', '3-4,50')
-  expect((await orderWith('K1')).elsewhere?.changes?.flatMap(own => own.moved) ?? []).toEqual([])
+  expect((await orderWith('K1')).elsewhere?.changes?.flatMap(change => change.moved) ?? []).toEqual([])
 })
 
 it('names the tickets that a file without numbers lacks, although another buyer’s row is refused', async () => {
@@ -115,7 +115,7 @@ it('shares an order’s sum by the venue’s prices, with a carer aside', async 
     ...['Adult', 'Child', 'Carer'].map(type => `K1,${show},${type},18`),
   ]
   await venue.imported('b.csv', rows)
-  expect((await orderWith('K1')).lines.map(own => own.priceMinor)).toEqual([12_00, 6_00, 0])
+  expect((await orderWith('K1')).lines.map(line => line.priceMinor)).toEqual([12_00, 6_00, 0])
   expect(await venue.imported('c.csv', rows)).toMatchObject({ written: 0 })
 })
 

@@ -21,14 +21,14 @@ export const exportList = (kind: ListKind | 'everything'): Kind['export'] => ({
     return withImports(invocation, async imports => {
       const { house: venue } = await imports.list({})
       const all = await Promise.all(
-        (kind === 'everything' ? kinds : [kind]).map(own => imports.all(commandActor(), { kind: own })),
+        (kind === 'everything' ? kinds : [kind]).map(listKind => imports.all(commandActor(), { kind: listKind })),
       )
       const content =
-        kind === 'everything' ? archiveOf(all, venue) : all.map(own => csvOf(own, venue)).join('')
+        kind === 'everything' ? archiveOf(all, venue) : all.map(list => csvOf(list, venue)).join('')
       await writeFile(path, content, { mode: 0o600 }).catch(cause => {
         throw new CommandFailure(`${path} cannot be written: ${whyNot(cause)}.`, 1, { cause })
       })
-      const written = all.reduce((sum, own) => sum + own.entries.length, 0)
+      const written = all.reduce((sum, list) => sum + list.entries.length, 0)
       return { lines: [`${path} has ${written} rows.`], result: { written, ok: true } }
     })
   },

@@ -25,7 +25,7 @@ const pairsIn = (text: unknown) =>
   String(text ?? '')
     .split(',')
     .filter(Boolean)
-    .map(pair => pair.split('=').map(own => own.trim()))
+    .map(pair => pair.split('=').map(part => part.trim()))
 
 /** @throws CommandFailure */
 export function listFlags(invocation: Invocation) {
@@ -38,7 +38,7 @@ export function listFlags(invocation: Invocation) {
     const [id] = key.split(':')
     const offered: readonly string[] | undefined = Object.entries(answersTo).find(([own]) => own === id)?.[1]
     if (!offered) throw new CommandFailure(`--answers knows ${Object.keys(answersTo).join(', ')}.`, 2)
-    if (!namesTheVenue.some(own => own === id) && !offered.includes(answer))
+    if (!namesTheVenue.some(candidate => candidate === id) && !offered.includes(answer))
       throw new CommandFailure(`The answers to ${id} are ${offered.join(', ')}.`, 2)
     answers[key] = answer
   }
@@ -61,9 +61,9 @@ export function matchWith({ columns }: ListFlags, table: Table, kind: Kind): Mat
   const match = matchOf(table, kind)
   for (const [heading = '', name = ''] of columns) {
     const at = table.headings.findIndex(
-      (own, n) => joined(own) === joined(heading) || String(n + 1) === heading,
+      (candidate, n) => joined(candidate) === joined(heading) || String(n + 1) === heading,
     )
-    const field = ['' as const, ...fieldsOf(kind)].find(own => own === name)
+    const field = ['' as const, ...fieldsOf(kind)].find(field => field === name)
     if (at < 0) throw new CommandFailure(`The file has no column "${heading}".`, 2)
     if (field === undefined)
       throw new CommandFailure(`A column of ${kind} can be ${fieldsOf(kind).join(', ')}.`, 2)

@@ -12,8 +12,8 @@ import { openSmallVenue, smallVenue } from '../../../../tools/testing/venue'
 import { workerCluster } from '../../../../tools/testing/worker-cluster'
 
 let venue: Importing
-const { orderWith } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 it.each(['770001', ''])(
@@ -113,7 +113,7 @@ it('shares a row’s sum by the venue’s prices if they add up to it, and finds
     'K2,,gig,1 Adult + 1 Child,20',
   ]
   expect((await venue.imported('t.csv', sold)).said).toContain('Adult €16.00, Child €9.00')
-  const pricesOf = async (text: string) => (await orderWith(text)).lines.map(own => own.priceMinor)
+  const pricesOf = async (text: string) => (await orderWith(text)).lines.map(line => line.priceMinor)
   expect([await pricesOf('550012340001'), await pricesOf('K2')]).toEqual([
     [16_00, 16_00, 9_00],
     [10_00, 10_00],
@@ -126,7 +126,7 @@ it('notes that an import was taken back, although a later one keeps a part of it
   for (const seat of [2, 3]) await venue.imported(`${seat}.csv`, sold(seat))
   await venue.takenBack('2.csv')
   const { imports } = await venue.foyer.staff.imports.list({})
-  expect(imports.find(own => own.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 1 })
+  expect(imports.find(record => record.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 1 })
 })
 
 it('keeps both prices where two columns could be one price type', async () => {
@@ -153,7 +153,7 @@ it('leaves an order to its guest, if another list has its number with another na
 })
 
 it('takes a price type back with the last performance that has it, and leaves those of the venue', async () => {
-  const listed = async () => (await venue.foyer.staff.events.lists({})).priceTypes.map(own => own.name)
+  const listed = async () => (await venue.foyer.staff.events.lists({})).priceTypes.map(priceType => priceType.name)
   const before = await listed()
   const programme = (name: string, day: string) =>
     venue.imported(`${name}.csv`, [
@@ -206,7 +206,7 @@ it('adds a party with another barcode to its order, if the file only adds', asyn
   for (const name of ['b.csv', 'c.csv'])
     await venue.imported(name, party('6002000,2,32'), '--answers', 'later-file=adds')
   const { tickets = [] } = (await orderWith('K1')).elsewhere ?? {}
-  expect(tickets.map(own => own.code ?? own.partyCode)).toEqual([
+  expect(tickets.map(ticket => ticket.code ?? ticket.partyCode)).toEqual([
     '6001000',
     '6001000',
     '6001000',
@@ -265,7 +265,7 @@ it('counts the tickets that stay as their own import brought them', async () => 
   for (const seats of ['1-3', '1-4']) await venue.imported(`${seats}.csv`, sold(seats))
   await venue.takenBack('1-3.csv')
   const { imports } = await venue.foyer.staff.imports.list({})
-  expect(imports.find(own => own.fileName === '1-3.csv')).toMatchObject({ stayed: 3 })
+  expect(imports.find(record => record.fileName === '1-3.csv')).toMatchObject({ stayed: 3 })
 })
 
 it('knows a used voucher by the uses that it has left', async () => {
@@ -304,5 +304,5 @@ it('gives a guest in a wheelchair such a place, and the carer the seat beside it
     `gig,2099-01-01 20:00,${terms.layouts[0]?.hall},16`,
   ])
   await venue.imported('a.csv', ['Order,Event,Type,Qty,Total', 'K1,gig,Wheelchair + carer,2,16'])
-  expect((await orderWith('K1')).lines.map(own => own.seatKind)).toEqual(['wheelchair', 'companion'])
+  expect((await orderWith('K1')).lines.map(line => line.seatKind)).toEqual(['wheelchair', 'companion'])
 })

@@ -121,10 +121,10 @@ async function bring(
       false,
     )
   }
-  const isOpen = questions.some(own => own.isOpen)
+  const isOpen = questions.some(question => question.isOpen)
   const by = commandActor()
   // Until the seller is known, the venue would judge the rows by a guess.
-  const isSellerOpen = questions.some(own => own.id === 'seller' && own.isOpen)
+  const isSellerOpen = questions.some(question => question.id === 'seller' && question.isOpen)
   const send = async (isTrial: boolean) =>
     isSellerOpen
       ? { ...noVerdicts(), importId: undefined }
@@ -170,8 +170,8 @@ async function takeBack(
   const isOfFile = (fileName: string) =>
     fileName === name || fileName.startsWith(`${name} (${sheet ? `${sheet})` : ''}`)
   const isIt = (await imports.list({})).imports.find(
-    own =>
-      own.importId === name || (own.kind === kind && isOfFile(own.fileName) && own.state !== 'taken-back'),
+    record =>
+      record.importId === name || (record.kind === kind && isOfFile(record.fileName) && record.state !== 'taken-back'),
   )
   if (!isIt) throw new CommandFailure(`The venue has no import of ${name}, or it was taken back.`)
   const { stay, ...undone } = await imports.takeBack(commandActor(), {

@@ -14,8 +14,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 /* Imports beside what the venue does itself. */
 
 let venue: Importing
-const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const firstSeat = { eventId: 'play', areaId: 'stalls', slot: 0 }
@@ -220,7 +220,7 @@ it('counts a guest whose list still has the old date among those who bought befo
   const { staff } = venue.foyer
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
   const { eventId = '', start: seenStart = '' } =
-    (await staff.imports.list({})).house.performances.find(own => own.name === 'gig') ?? {}
+    (await staff.imports.list({})).house.performances.find(performance => performance.name === 'gig') ?? {}
   const start = new Date(Date.parse(seenStart) + 7 * 86_400_000).toISOString()
   await staff.cancelling.postpone({ eventId, seenStart, start })
   const sold = [

@@ -9,8 +9,8 @@ import type { Importing } from '../../../../tools/testing/importing'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const file = (...rows: string[]) => ['Order,Barcode,Event,Row,Seat,Price,Name', ...rows]
@@ -157,9 +157,9 @@ it('takes a free ticket for a comp, so that it stays free on another seat', asyn
     'Event,Start,Capacity,Price,Further price: Comp',
     'gig,2099-01-01 20:00,5,20,0',
   ])
-  const rows = ['Guest,0', 'Adult,0', 'Under 16,0', 'Adult,20'].map((own, n) => `K1,gala,1,${n + 1},${own}`)
+  const rows = ['Guest,0', 'Adult,0', 'Under 16,0', 'Adult,20'].map((price, n) => `K1,gala,1,${n + 1},${price}`)
   await venue.imported('a.csv', ['Order,Event,Row,Seat,Ticket type,Price', ...rows])
-  expect((await orderWith('K1')).lines.map(own => own.priceType)).toEqual(['comp', 'comp', 'child', 'adult'])
+  expect((await orderWith('K1')).lines.map(line => line.priceType)).toEqual(['comp', 'comp', 'child', 'adult'])
 })
 
 it('takes a change back, although another ticket of its order has come in', async () => {

@@ -58,7 +58,7 @@ it('finds the venue’s customers, changes what a later file changes, and takes 
 
   expect(await imported('a.csv', people)).toMatchObject({ status: 0, written: 5, unchanged: 0 })
   const first = await customers()
-  expect(first.map(own => own.name)).toEqual([
+  expect(first.map(customer => customer.name)).toEqual([
     'Ben Roth',
     'Cleo Gill',
     'Finch, Ada',
@@ -89,7 +89,7 @@ it('finds the venue’s customers, changes what a later file changes, and takes 
     undone: 4,
     stay: [{ name: 'Cleo Gill', why: 'has-orders' }],
   })
-  expect((await customers()).filter(own => own.username !== buyer)).toEqual(before)
+  expect((await customers()).filter(customer => customer.username !== buyer)).toEqual(before)
 })
 
 it('takes three imports of one customer back in turn', async () => {
@@ -191,7 +191,7 @@ it('makes productions of a programme, sells it, and moves a date only while it h
   const events = async () =>
     (await allUnder(foyer.keys, keyspace.event.prefix()))
       .map(kv => keyspace.event.read(kv))
-      .filter(own => own.brought)
+      .filter(event => event.brought)
       .sort((a, b) => a.start.localeCompare(b.start))
   expect(await imported('p.csv', programme('19:30'), '--time-zone', 'UTC')).toMatchObject({
     kind: 'events',
@@ -203,7 +203,7 @@ it('makes productions of a programme, sells it, and moves a date only while it h
     'draft',
     '2099-03-01T19:30:00.000Z',
   ])
-  expect([second, past].map(own => own?.productionId === first?.productionId)).toEqual([true, false])
+  expect([second, past].map(event => event?.productionId === first?.productionId)).toEqual([true, false])
   const [type] = await allUnder(foyer.keys, keyspace.ticketType.prefix(first?.eventId ?? ''))
   expect(type && keyspace.ticketType.read(type).prices).toMatchObject([
     { priceType: 'adult', priceMinor: 25_00 },
@@ -225,7 +225,7 @@ it('makes productions of a programme, sells it, and moves a date only while it h
     written: 1,
     unchanged: 3,
   })
-  expect((await events()).map(own => own.start.slice(11, 16))).toEqual(['19:30', '19:30', '20:00', '18:00'])
+  expect((await events()).map(event => event.start.slice(11, 16))).toEqual(['19:30', '19:30', '20:00', '18:00'])
   await takenBack('q.csv')
   expect(await takenBack('p.csv')).toMatchObject({
     undone: 3,
@@ -267,7 +267,7 @@ it('follows a later file that says no, blocks a card, corrects a time or cancels
   const consents = (...rows: string[]) => ['Name,Email,Newsletter,Consent date', ...rows]
   await imported('a.csv', consents('Una,una@example.org,Y,', 'Vic,vic@example.org,Y,2020-01-01'))
   await imported('b.csv', consents('Una,una@example.org,N,2021-01-01', 'Vic,vic@example.org,N,2020-01-01'))
-  expect((await customers()).map(own => own.consents?.newsletter?.isGiven)).toEqual([false, false])
+  expect((await customers()).map(customer => customer.consents?.newsletter?.isGiven)).toEqual([false, false])
 
   await imported('g.csv', ['Code,Balance,Status', 'A,10,Active', 'B,5,Active'])
   const cards = ['Code,Balance,Status', 'A,10,Blocked', 'C,7,Parked']
@@ -356,8 +356,8 @@ it.each(['Stalls,Circle', 'Band A,Band B'])(
     )
     expect(
       types
-        .filter(own => own.type.startsWith('ticket-'))
-        .map(own => [own.name, ...own.prices.map(one => one.priceMinor)]),
+        .filter(type => type.type.startsWith('ticket-'))
+        .map(type => [type.name, ...type.prices.map(one => one.priceMinor)]),
     ).toEqual([
       ['Band A', 18_00, 8_00],
       ['Band B', 14_00, 8_00],

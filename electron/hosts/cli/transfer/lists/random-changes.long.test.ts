@@ -17,8 +17,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 import { openSmallVenue } from '../../../../tools/testing/venue'
 
 let venue: Importing
-const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 /** Refunds, prints again, exchanges or collects one ticket of each order, twice. */

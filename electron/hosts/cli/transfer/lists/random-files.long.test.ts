@@ -8,8 +8,8 @@ import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-impor
 import { openSmallVenue } from '../../../../tools/testing/venue'
 
 let venue: Importing
-const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 /** The venue's tickets and old barcodes, as the old system words them. */
@@ -41,7 +41,7 @@ async function follow(
   for (const day of ['2025-12-01', '2025-12-02', '2025-12-03', '2025-12-04']) {
     const [name, before, file] = [`${day}.csv`, old.valid(), fileOf(day)]
     steps.push({ name, before, file })
-    const shown = steps.map(own => own.file.join('\n')).join('\n\n')
+    const shown = steps.map(step => step.file.join('\n')).join('\n\n')
     const imported = (...flags: string[]) =>
       venue.imported(name, file, '--answers', `later-file=${answer}`, ...flags)
     const { wouldWrite } = await imported('--trial')

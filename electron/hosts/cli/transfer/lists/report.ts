@@ -42,19 +42,19 @@ export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, n
     found.kind === 'tickets' && (fates.length > 0 || found.entries.length === 0)
       ? proofOf(understood, verdicts, venue, comesIn)
       : undefined
-  const questions = understood.questions.map(own => ({
-    id: own.key,
-    text: text.questions[own.id].ask(own.count, own.about),
-    count: own.count,
-    examples: own.examples,
-    answer: own.isOpen ? null : own.answer,
-    answers: own.answers,
-    ...(Object.keys(own.labels).length > 0 && { labels: own.labels }),
+  const questions = understood.questions.map(question => ({
+    id: question.key,
+    text: text.questions[question.id].ask(question.count, question.about),
+    count: question.count,
+    examples: question.examples,
+    answer: question.isOpen ? null : question.answer,
+    answers: question.answers,
+    ...(Object.keys(question.labels).length > 0 && { labels: question.labels }),
   }))
-  const refused = rejected.map(own => ({
-    line: own.line,
-    reason: own.reason,
-    text: rejectionText(own, text),
+  const refused = rejected.map(rejection => ({
+    line: rejection.line,
+    reason: rejection.reason,
+    text: rejectionText(rejection, text),
   }))
   const counts = Object.entries(text.fates).map(
     ([fate, name]) => [name, countOf(fates, fate as Fate)] as const,
@@ -72,18 +72,18 @@ export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, n
       venue,
       text,
       formatMoney,
-    ).map(own => `  ${own}`),
+    ).map(line => `  ${line}`),
     ...Object.entries(totalMinor ?? {}).map(
       ([currency, minor]) => `${text.worth(formatMoney(minor, currency))}.`,
     ),
-    ...understood.questions.map((own, n) => {
+    ...understood.questions.map((question, n) => {
       const choice =
-        own.answers.length > 1 || own.isOpen
-          ? ` (--answers ${own.key}=${own.answers.slice(0, shown.answers).join('|')}${own.answers.length > shown.answers ? '|…' : ''})`
+        question.answers.length > 1 || question.isOpen
+          ? ` (--answers ${question.key}=${question.answers.slice(0, shown.answers).join('|')}${question.answers.length > shown.answers ? '|…' : ''})`
           : ''
-      return `${questions[n]?.text} ${own.examples.join('; ')} → ${own.isOpen ? text.notAnswered : answerText(own, own.answer, text)}${choice}`
+      return `${questions[n]?.text} ${question.examples.join('; ')} → ${question.isOpen ? text.notAnswered : answerText(question, question.answer, text)}${choice}`
     }),
-    ...refused.slice(0, shown.rejected).map(own => text.atLine(own.line, own.text)),
+    ...refused.slice(0, shown.rejected).map(rejection => text.atLine(rejection.line, rejection.text)),
     ...(refused.length > shown.rejected ? [text.more(refused.length - shown.rejected)] : []),
     ...(proof?.length ? proofTable(proof, text, formatMoney).map(cells => cells.join(' | ')) : []),
     ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
@@ -114,5 +114,5 @@ export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, n
     importId,
     ok,
   }
-  return { lines: lines.flatMap(own => own.split('\n')).map(harmless), result }
+  return { lines: lines.flatMap(line => line.split('\n')).map(harmless), result }
 }

@@ -11,8 +11,8 @@ import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const file = (...rows: string[]) => ['Order,Sold on,Barcode,Event,Row,Seats,Qty,Price each,Name', ...rows]
@@ -129,7 +129,7 @@ it('gives an old deposit back the chosen way, and the rest as it came', async ()
   await staff.events.cancel({ eventId: 'gala' })
   await expect.poll(async () => (await orderWith('K1')).refunds, { timeout: 20_000 }).toHaveLength(2)
   const { parties } = await staff.cancelling.concerned({ eventId: 'gala' })
-  expect(parties[0]?.money.map(own => own.method)).toEqual(['before', 'cash'])
+  expect(parties[0]?.money.map(refund => refund.method)).toEqual(['before', 'cash'])
   await staff.orders.paidBack({
     ...stepOn(await orderWith('K1')),
     to: { method: 'transfer' },
@@ -175,7 +175,7 @@ it('gives a standing ticket a later file’s new barcode, and tells that from a 
   await imported('a.csv', ...rows(770001, 770002))
   await imported('b.csv', ...rows(770091, 770003, 770002))
   expect(
-    (await orderWith('K1')).elsewhere?.tickets.map(own => [own.code, own.formerCodes, own.isCancelled]),
+    (await orderWith('K1')).elsewhere?.tickets.map(ticket => [ticket.code, ticket.formerCodes, ticket.isCancelled]),
   ).toEqual([
     ['770091', ['770001'], undefined],
     ['770002', undefined, undefined],
@@ -206,7 +206,7 @@ it('counts what is left of a party in the totals, and calls no ticket refunded t
 
 const withSums = (name: string, ...rows: string[]) =>
   venue.imported(name, ['Order,Barcode,Event,Qty,Total,Name', ...rows], '--allow-rejected')
-const pricesOf = async (text: string) => (await orderWith(text)).lines.map(own => own.priceMinor)
+const pricesOf = async (text: string) => (await orderWith(text)).lines.map(line => line.priceMinor)
 
 it('gives a later row with a minus the sense that it has beside its sale', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,40,16'])
@@ -240,7 +240,7 @@ it('seats a party in the row that it names, beside the seats that other rows nam
     'K1,2025-12-01,770001,play,2,,2,20,Ida Varga',
     'K2,2025-12-01,770002,play,2,1,1,20,Ole Brandt',
   )
-  expect((await orderWith('770001')).lines.map(own => own.placeLabel)).toEqual([
+  expect((await orderWith('770001')).lines.map(line => line.placeLabel)).toEqual([
     'Row 2, seat 2',
     'Row 2, seat 3',
   ])

@@ -12,8 +12,8 @@ import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 const headings = 'Order,Barcode,Event,Row,Seat,Price,Status,Name,Email,Order date'
@@ -241,7 +241,7 @@ it('doubles no ticket when two imports of one file meet', async () => {
   ]
   await venue.imported('a.csv', lines, '--trial')
   const both = await Promise.all([0, 1].map(() => venue.run('import', join(venue.folder, 'a.csv'))))
-  expect(both.map(own => own.status)).toContain(0)
+  expect(both.map(order => order.status)).toContain(0)
   await venue.imported('a.csv', lines)
   expect(await allUnder(venue.foyer.keys, keyspace.order.prefix())).toHaveLength(400)
 })
@@ -330,7 +330,7 @@ it('keeps the price of each column, finds a cancelled order by name, and names a
     'D1,Lou Lane,gala,"Row 3, seats 1-3",1,2,45',
   ])
   expect((await orderWith('D1')).lines.map(line => line.priceName)).toEqual(
-    ['Adults', 'Children', 'Children'].map(own => `${own} (Sold before)`),
+    ['Adults', 'Children', 'Children'].map(name => `${name} (Sold before)`),
   )
   expect((await orderWith('D1')).lines.map(line => line.priceType)).toEqual(['adult', 'child', 'child'])
   expect((await venue.imported('g.csv', ['Code,Balance', '0004,20', 'GIFT-9,20'])).said).toMatch(

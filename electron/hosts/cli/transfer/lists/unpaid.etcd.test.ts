@@ -10,8 +10,8 @@ import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
-const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, own => {
-  venue = own
+const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
+  venue = created
 })
 
 it('brings what was paid of a reservation as its deposit, which is used or given back here', async () => {

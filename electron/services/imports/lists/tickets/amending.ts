@@ -23,7 +23,7 @@ function redate(order: Known, entry: Entry<'tickets'>, nowMs: number): boolean {
 /** An order counts on one day, so a ticket that was sold on another does not join it. */
 export function isOfItsDay(order: Known, entry: Entry<'tickets'>, nowMs: number, timeZone: string): boolean {
   const at = entry.state === 'paid' && !entry.season ? soldAt(entry, nowMs) : undefined
-  const [one, other] = [at ?? order.at, order.at].map(own => localAt(Date.parse(own), timeZone).slice(0, 10))
+  const [one, other] = [at ?? order.at, order.at].map(time => localAt(Date.parse(time), timeZone).slice(0, 10))
   return one === other
 }
 

@@ -13,17 +13,17 @@ export function asEntry(
   name: string | undefined,
 ): Entry<'tickets'> {
   // Of a party that has lost some tickets here, the venue still has the others.
-  const left = all.filter(own => isStillThere(own) && !own.old.isCancelled)
+  const left = all.filter(match => isStillThere(match) && !match.old.isCancelled)
   const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first
   const isGone = old.isCancelled || wasRefunded(first)
-  const gone = all.filter(own => !own.old.isCancelled && !isStillThere(own))
-  const exchanged = gone.filter(own => !wasRefunded(own)).length
-  const those = [first, ...more.filter(own => own.old.eventId === old.eventId)]
-  const splitOff = those.filter(own => own.old.isSplitOff).length
+  const gone = all.filter(match => !match.old.isCancelled && !isStillThere(match))
+  const exchanged = gone.filter(match => !wasRefunded(match)).length
+  const those = [first, ...more.filter(other => other.old.eventId === old.eventId)]
+  const splitOff = those.filter(match => match.old.isSplitOff).length
   const changed = order.isOpen || isGone ? undefined : order.held?.value
   const papers = changed
-    ? oldPapersOf(changed, keptLines(changed)).filter(own => own.issue === 1 && !own.isCancelled)
+    ? oldPapersOf(changed, keptLines(changed)).filter(ticket => ticket.issue === 1 && !ticket.isCancelled)
     : []
   return {
     order: {
@@ -39,7 +39,7 @@ export function asEntry(
     ...(!isGone && !isStillThere(first) && { isExchanged: true }),
     ...(left.length > 0 && exchanged > 0 && { alsoExchanged: exchanged }),
     ...(splitOff > 0 && { splitOff }),
-    gone: gone.map(own => own.old.priceMinor),
+    gone: gone.map(match => match.old.priceMinor),
     currency: order.currency,
     // A party's barcode may have passed to another of its tickets.
     tickets: those.map(({ old: own }) => ({

@@ -52,7 +52,7 @@ export async function openPackages({ parts: { connection, replica }, importId }:
     nameOf: ({ value }: Held<StoredPackage>) => value.name,
     async restore(held: Held<StoredPackage>, value: StoredPackage | undefined) {
       const { packageId, eventIds } = held.value
-      const isFollowed = records.some(own => own.value.follows === packageId)
+      const isFollowed = records.some(record => record.value.follows === packageId)
       if (value) return saved(kind, held, value)()
       for (const eventId of eventIds)
         if (await hasSubscribers(eventId, packageId)) return 'has-tickets' as const
@@ -70,7 +70,7 @@ export async function openPackages({ parts: { connection, replica }, importId }:
         ({ value }) =>
           isFromFiles(value) &&
           value.eventIds.length < packageLimits.listed &&
-          value.eventIds.every(own => Math.abs(Date.parse(startOf(own)) - Date.parse(start)) < seasonMs),
+          value.eventIds.every(eventId => Math.abs(Date.parse(startOf(eventId)) - Date.parse(start)) < seasonMs),
       )
       // A package has at least two dates, so it is written with its second.
       if (held) {
@@ -111,7 +111,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
   const began = new Map(
     (await allUnder(connection, keyspace.listImport.prefix('tickets')))
       .map(kv => keyspace.listImport.read(kv))
-      .map(own => [own.importId, own.at]),
+      .map(record => [record.importId, record.at]),
   )
   /** The lists that lose tickets when this import is taken back. */
   const shortened = new Set<string>()
@@ -136,7 +136,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
       const hasTickets = (await orders).some(
         ({ value: { elsewhere } }) =>
           elsewhere?.agency === agency &&
-          elsewhere.tickets.some(own => own.eventId === eventId && !own.isCancelled),
+          elsewhere.tickets.some(ticket => ticket.eventId === eventId && !ticket.isCancelled),
       )
       // While the agency has tickets, its final list is awaited.
       const kept = value ?? (hasTickets && { ...held.value, isFinal: false, brought: undefined })
@@ -153,7 +153,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
       refusedRows.set(key, lacking)
       lacking[isRefused ? 'add' : 'delete'](row)
       const isFinal = isSaidFinal && lacking.size === 0
-      const held = records.find(own => own.key === key)
+      const held = records.find(record => record.key === key)
       if (held) {
         const value = isSaidFinal && changed(held.value, { isFinal }, importId)
         return value ? { fate: 'changed', write: saved(kind, held, value) } : { fate: 'same' }

@@ -67,7 +67,7 @@ export function openBuyers(occasion: Occasion) {
         )
       const hasOtherName = ({ buyer: username = '', buyerName, elsewhere }: Known) => {
         const had = known.get(username)
-        const haveCodes = tickets.some(own => own.code) && elsewhere.tickets.some(old => old.code)
+        const haveCodes = tickets.some(ticket => ticket.code) && elsewhere.tickets.some(old => old.code)
         return had && !buyerName && !isSamePerson(had, buyer) && haveCodes
       }
       const hasOtherPhone = ({ buyer: username = '', buyerPhone }: Known) => {
@@ -75,7 +75,7 @@ export function openBuyers(occasion: Occasion) {
         return !buyer.email && !buyer.oldId && said && phone && said !== phone
       }
       const isOther = number ? hasOtherName : hasOtherPhone
-      return orders.filter(own => !isOther(own) || (!own.buyerPhone && own.elsewhere.tickets.some(isNamed)))
+      return orders.filter(order => !isOther(order) || (!order.buyerPhone && order.elsewhere.tickets.some(isNamed)))
     },
     /** Of the orders that have a row's seats, those whose buyer it names with a corrected name or address. */
     async correctedAmong(

@@ -17,7 +17,7 @@ export function withRefundCounted(entry: Sold, eventId: string, meant: readonly 
   const sold = meant
     .flatMap(order => order.elsewhere.tickets)
     .filter(
-      own => own.eventId === eventId && (!own.isCancelled || own.cancelled?.reversal === entry.reversal),
+      ticket => ticket.eventId === eventId && (!ticket.isCancelled || ticket.cancelled?.reversal === entry.reversal),
     )
   return { ...entry, tickets: countedBySum(entry, sold) }
 }
@@ -26,7 +26,7 @@ export function withRefundCounted(entry: Sold, eventId: string, meant: readonly 
 export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders: Orders, now: () => number) {
   /** Cancels the tickets of a row with a minus, as the reader does where their sale is in the same file. */
   async function refund(entry: Sold, matches: Matches): Promise<Verdict> {
-    const valid = matches.flatMap(own => (own && !own.old.isCancelled ? own : []))
+    const valid = matches.flatMap(match => (match && !match.old.isCancelled ? match : []))
     const [gone, { order, old: first } = {}] = [valid.map(({ old }) => old), valid[0]]
     if (!order?.isOpen || valid.length < matches.length || refundsPrice(entry, gone))
       return drafts.cancel(matches, entry)
@@ -34,7 +34,7 @@ export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders
       return { fate: 'refused', refused: { reason: 'which-tickets', ticket: 0, other: '' } }
     const verdict = await drafts.cancel(matches, entry)
     if (verdict.fate !== 'changed') return verdict
-    const left = order.elsewhere.tickets.filter(own => !own.isCancelled && own.eventId === first?.eventId)
+    const left = order.elsewhere.tickets.filter(ticket => !ticket.isCancelled && ticket.eventId === first?.eventId)
     for (const [n, priceMinor] of pricesLeft(entry, gone, left).entries())
       if (left[n]) drafts.amendTicket(order, left[n], { priceMinor })
     return { fate: 'other-refund' }

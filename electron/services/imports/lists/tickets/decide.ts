@@ -26,7 +26,7 @@ interface Shown {
 
 const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
   (part as Sold[]).some(
-    own => own.order.key === order.key && own.state !== state && own.state !== 'cancelled',
+    other => other.order.key === order.key && other.state !== state && other.state !== 'cancelled',
   )
 
 /** Finds out what a row comes to, and changes its order's draft accordingly. */
@@ -53,9 +53,9 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   const counted = withRefundCounted(given, eventId, meant)
   const matches = await desk.matchRow(counted, eventId, meant, turn)
   const entry = withPrices(replica.state, counted, matches, turn.part as Sold[])
-  if (entry.tickets.some((own, n) => own.priceMinor !== counted.tickets[n]?.priceMinor))
-    shown.prices = entry.tickets.map(own => own.priceMinor)
-  const known = matches.filter(own => own !== undefined)
+  if (entry.tickets.some((ticket, n) => ticket.priceMinor !== counted.tickets[n]?.priceMinor))
+    shown.prices = entry.tickets.map(ticket => ticket.priceMinor)
+  const known = matches.filter(match => match !== undefined)
   rows.buyer = known[0]?.order.buyer
   for (const { order } of known) rows.orders.add(order)
   const [had, ...alsoHad] = known.map(({ order, old }) => ({ order, old: drafts.asBefore(old) }))
@@ -70,9 +70,9 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
     }),
   )
   const differs = matches.map(
-    (own, n) =>
+    (match, n) =>
       isOther[n] ||
-      Boolean(own && isImported(own.order) && (own.order.isPaid !== isPaid || repaid.has(own.order))),
+      Boolean(match && isImported(match.order) && (match.order.isPaid !== isPaid || repaid.has(match.order))),
   )
   const { order: first } = matches[0] ?? {}
   const isAmended =
@@ -84,24 +84,24 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   const wasAmended = known.some(({ old }) => drafts.asBefore(old) !== old)
   if (settled) return { fate: settled === 'same' && wasAmended ? 'changed' : settled }
   // The file may have moved a ticket that the venue has changed since. A further one would double it.
-  const isChangedHere = (own: Match) =>
-    !own.order.isOpen &&
-    (own.old.eventId === eventId || (known.length === 0 && desk.isLeftByFile(own, entry, turn)))
+  const isChangedHere = (match: Match) =>
+    !match.order.isOpen &&
+    (match.old.eventId === eventId || (known.length === 0 && desk.isLeftByFile(match, entry, turn)))
   if (entry.order.isWhole && unmatched(meant).some(isChangedHere)) return { fate: 'kept' }
   for (const own of matches) if (own) await places.load(own.old.eventId)
   if (event.status === 'cancelled') return refusal('called-off')
   if (event.currency !== entry.currency) return refusal('currency')
   const { displacedBy, isLeft, moving } = movesOf(entry, eventId, matches, matched)
   // Where only some rows of an order are paid, those go to an order of their own.
-  const parted = known.filter(own => own.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
+  const parted = known.filter(match => match.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
   const unpaid = isPaid ? [] : known.filter(({ order }) => order.isPaid !== repaid.has(order))
   const withTheirOrders = unpaid
-    .filter(own => !parted.includes(own))
+    .filter(match => !parted.includes(match))
     .flatMap(({ order }) => order.elsewhere.tickets.map(old => ({ order, old })))
   if (await drafts.hasComeIn([...moving, ...parted, ...withTheirOrders])) {
     // The row may have meant other tickets of its party, so the trial shows them all.
     const party = unmatched(meant).filter(
-      ({ old }) => old.partyCode && known.some(own => own.old.code === old.partyCode),
+      ({ old }) => old.partyCode && known.some(match => match.old.code === old.partyCode),
     )
     for (const { old } of party) matched.add(old)
     const [one, ...more] = [...known, ...party].sort((a, b) => a.old.slot - b.old.slot)
@@ -149,9 +149,9 @@ async function ordersMeant(
     return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
   })
   // In a file that only adds, places that were sold on another day are further ones.
-  if (entry.order.onlyAdds && entry.state === 'paid' && entry.tickets.every(own => own.slot === undefined))
+  if (entry.order.onlyAdds && entry.state === 'paid' && entry.tickets.every(ticket => ticket.slot === undefined))
     return named.filter(
-      own => !own.isPaid || own.elsewhere.isUndated || isOfItsDay(own, entry, clock.now(), timeZone),
+      order => !order.isPaid || order.elsewhere.isUndated || isOfItsDay(order, entry, clock.now(), timeZone),
     )
   return [...new Set([...named, ...(await buyers.correctedAmong(seated, entry))])]
 }

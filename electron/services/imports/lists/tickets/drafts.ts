@@ -60,13 +60,13 @@ export function createDrafts(
     const username = await buyerOf(entry, turn)
     const isPaid = entry.state !== 'unpaid'
     const { family, nextId } = await familyOf(orders, entry, eventId)
-    const fits = (own: Known) =>
-      own.isOpen &&
-      own.isPaid === isPaid &&
-      own.currency === currency &&
-      own.buyer === username &&
-      isOfItsDay(own, entry, clock.now(), timeZone) &&
-      own.elsewhere.tickets.length < ticketsInOrder
+    const fits = (order: Known) =>
+      order.isOpen &&
+      order.isPaid === isPaid &&
+      order.currency === currency &&
+      order.buyer === username &&
+      isOfItsDay(order, entry, clock.now(), timeZone) &&
+      order.elsewhere.tickets.length < ticketsInOrder
     // Without a date, what the earlier system sold must count on no day that the venue has sold on since.
     const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
     const at = soldAt(entry, clock.now()) ?? new Date(undatedMs).toISOString()
@@ -96,7 +96,7 @@ export function createDrafts(
   function replace(order: Known, old: OldTicket | undefined, ticket: OldTicket): void {
     const { tickets } = order.elsewhere
     tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
-    const isKept = (place: OldTicket) => tickets.some(own => !own.isCancelled && isSamePlace(own, place))
+    const isKept = (place: OldTicket) => tickets.some(ticket => !ticket.isCancelled && isSamePlace(ticket, place))
     if (old && !old.isCancelled && !isKept(old)) places.plan(old)
     if (!ticket.isCancelled) places.plan(ticket, order.orderId)
     matched.add(ticket)
@@ -117,10 +117,10 @@ export function createDrafts(
     entry: Sold,
     isLeftOut = false,
   ): Promise<Verdict> {
-    const known = matches.filter(own => own !== undefined)
-    const had = known.filter(own => !own.old.isCancelled && !wasRefunded(own))
+    const known = matches.filter(match => match !== undefined)
+    const had = known.filter(match => !match.old.isCancelled && !wasRefunded(match))
     if (had.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
-    const areIn = await Promise.all(had.map(own => hasComeIn([own])))
+    const areIn = await Promise.all(had.map(match => hasComeIn([match])))
     const valid = had.filter((_, n) => !areIn[n])
     const isPart = valid.length < had.length
     if (isPart && valid.length === 0) return { fate: 'came-in' }
@@ -148,7 +148,7 @@ export function createDrafts(
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order
     const order = (await familyOf(orders, entry, '')).family.find(
-      own => own.isOpen && !own.isPaid && (entry.order.number || own.buyer === buyer),
+      order => order.isOpen && !order.isPaid && (entry.order.number || order.buyer === buyer),
     )
     if (!order || paidMinor === undefined || (order.depositMinor ?? 0) === paidMinor) return false
     order.depositMinor = paidMinor

@@ -69,8 +69,8 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
  */
 export function keepsEntries(order: Order, earlier: Order | undefined, entered: readonly string[]): boolean {
   return entered.every(ticket => {
-    const [now, then] = [order, earlier].map(own =>
-      own?.elsewhere?.tickets.find(old => !old.isCancelled && ticketAt(old) === ticket),
+    const [now, then] = [order, earlier].map(version =>
+      version?.elsewhere?.tickets.find(old => !old.isCancelled && ticketAt(old) === ticket),
     )
     return (
       earlier?.status === 'sold' && then && then.code === now?.code && then.wasScanned === now?.wasScanned

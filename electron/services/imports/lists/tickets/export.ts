@@ -36,11 +36,11 @@ export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'
       : undefined
     const prices = paidPricesMinor(order)
     const kept = keptLines(order)
-    const papers = oldPapersOf(order, kept).filter(own => own.issue === 1 && !own.isCancelled)
+    const papers = oldPapersOf(order, kept).filter(ticket => ticket.issue === 1 && !ticket.isCancelled)
     const oldOf = (line: TicketLine) =>
-      elsewhere?.tickets.find(own => !own.isCancelled && isSamePlace(own, line))
+      elsewhere?.tickets.find(ticket => !ticket.isCancelled && isSamePlace(ticket, line))
     const codeOf = (line: TicketLine) =>
-      (line.issue ?? 1) === 1 ? papers.find(own => isSamePlace(own, line))?.code : undefined
+      (line.issue ?? 1) === 1 ? papers.find(paper => isSamePlace(paper, line))?.code : undefined
     const partyCodeOf = (line: TicketLine) =>
       (line.issue ?? 1) === 1 && !codeOf(line)
         ? kept.map(codeOf).find(code => code && code === oldOf(line)?.partyCode)

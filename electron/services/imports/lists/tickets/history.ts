@@ -45,7 +45,7 @@ export function withChangeNoted(before: Order, after: Order, at: string): Order 
       sum(added.map(({ now }) => now.priceMinor)) +
       sum(kept.map(({ now, had }) => now.priceMinor - had.priceMinor)),
     ...(depositMinor !== 0 && { depositMinor }),
-    also: (Object.keys(flags) as (keyof typeof flags)[]).filter(own => flags[own]),
+    also: (Object.keys(flags) as (keyof typeof flags)[]).filter(flag => flags[flag]),
   }
   if (
     !elsewhere ||

@@ -100,7 +100,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
               (eventIds.includes(old.eventId) || (whole.hasAllDates && desk.isAhead(old.eventId))) &&
               isStillCounted({ order, old }),
           )
-          .map(own => desk.entryOf(own)),
+          .map(match => desk.entryOf(match)),
       ),
 
     async restore(held: HeldOrder, value) {

@@ -42,7 +42,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
   const strays = once(async () => {
     const found = new Map<string, KeyValue>()
     for (const { eventId, start } of [...replica.state.inventories.values()].flatMap(
-      own => own.event?.value ?? [],
+      inventory => inventory.event?.value ?? [],
     )) {
       if (!isNear(start)) continue
       const day = dayAt(replica.state, Date.parse(start))
@@ -55,7 +55,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
   /** The entry of a ticket that was let in while it was cancelled or unpaid. */
   async function overruled(before: Order | undefined, old: OldTicket, day: string) {
     const had = before?.elsewhere?.tickets.find(
-      own => own.eventId === old.eventId && (old.code ? own.code === old.code : isSamePlace(own, old)),
+      ticket => ticket.eventId === old.eventId && (old.code ? ticket.code === old.code : isSamePlace(ticket, old)),
     )
     if (!before || !had || (before.status === 'sold' && !had.isCancelled)) return undefined
     const kv = await connection.get(entry.key(had.eventId, day, before.orderId, placeId(had)))
@@ -66,7 +66,7 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
   async function strayOf({ code }: OldTicket, day: string) {
     const all = await strays()
     const name =
-      (code ? oldCodesIn(code) : []).map(own => `${day} ${strayCodeId(own)}`).find(own => all.has(own)) ?? ''
+      (code ? oldCodesIn(code) : []).map(oldCode => `${day} ${strayCodeId(oldCode)}`).find(id => all.has(id)) ?? ''
     const kv = all.get(name)
     all.delete(name)
     return kv
@@ -84,9 +84,9 @@ export function earlyEntries({ connection, replica, clock }: Parts) {
       const day = dayAt(replica.state, Date.parse(start))
       const kv = (await strayOf(old, day)) ?? (await overruled(before, old, day))
       if (!kv || written.includes(kv.key) || changed.has(kv.key)) continue
-      const party = [old, ...tickets.filter(own => !own.isCancelled && isOfParty(own, old))]
+      const party = [old, ...tickets.filter(ticket => !ticket.isCancelled && isOfParty(ticket, old))]
       const keys: string[] = []
-      for (const key of party.map(own => entry.key(old.eventId, day, order.orderId, placeId(own))))
+      for (const key of party.map(ticket => entry.key(old.eventId, day, order.orderId, placeId(ticket))))
         if (key === kv.key || (!written.includes(key) && !changed.has(key) && !(await connection.get(key))))
           keys.push(key)
       const stored = entry.edit(kv).passages

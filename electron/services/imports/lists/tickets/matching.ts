@@ -68,10 +68,10 @@ export function matchOf(
   /** A party's one barcode does not say which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
   /** The venue's export has no barcode for a ticket that was printed again. */
-  const isExportedBare = (own: Match) => own.order.number === number && isReprinted(own)
-  const hasPassedItOn = (own: Match) =>
-    own.old.isCodeShared &&
-    (isExportedBare(own) || (slot === undefined ? wasRefunded(own) : !isStillThere(own)))
+  const isExportedBare = (match: Match) => match.order.number === number && isReprinted(match)
+  const hasPassedItOn = (match: Match) =>
+    match.old.isCodeShared &&
+    (isExportedBare(match) || (slot === undefined ? wasRefunded(match) : !isStillThere(match)))
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
   /** A ticket without a seat has got a new barcode if the file no longer has its own. */
   const hasLostCode = (old: OldTicket) =>
@@ -94,13 +94,13 @@ export function matchOf(
     !isCancelled && !old.isCancelled && partyCode && old.partyCode === partyCode
   return (
     all.find(({ old }) => old.isSplitOff && slot !== undefined && isThere(old)) ??
-    all.find(own => isOwnCode(own.old) && !hasPassedItOn(own)) ??
+    all.find(match => isOwnCode(match.old) && !hasPassedItOn(match)) ??
     left.find(hasMoved) ??
     all.find(
-      own => isCounted && isThere(own.old) && isExportedBare(own) && own.old.priceMinor === priceMinor,
+      match => isCounted && isThere(match.old) && isExportedBare(match) && match.old.priceMinor === priceMinor,
     ) ??
     all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
-    all.find(own => isThere(own.old) && isOfItsParty(own.old) && !isExportedBare(own)) ??
+    all.find(match => isThere(match.old) && isOfItsParty(match.old) && !isExportedBare(match)) ??
     all.find(({ old }) => isThere(old) && !isOfOtherParty(old)) ??
     all.find(({ old }) => code && old.code === code)
   )
@@ -112,13 +112,13 @@ export function withCompanions(
   eventId: string,
   isMatched: (old: OldTicket) => boolean,
 ): (Match | undefined)[] {
-  const moved = matches.find(own => own && own.old.eventId !== eventId)
+  const moved = matches.find(match => match && match.old.eventId !== eventId)
   if (!moved) return [...matches]
   const { order } = moved
   const left = order.elsewhere.tickets
     .filter(old => old.eventId === moved.old.eventId && !old.code && !old.isCancelled && !isMatched(old))
     .map(old => ({ order, old }))
-  return matches.map(own => own ?? left.shift())
+  return matches.map(match => match ?? left.shift())
 }
 
 /**
@@ -136,7 +136,7 @@ export function leftBehind(
     !old.code &&
     !old.isCancelled &&
     !isMatched(old) &&
-    listed.every(own => movesAway(own, old))
+    listed.every(match => movesAway(match, old))
   return orders.flatMap(order => order.elsewhere.tickets.filter(isLeft).map(old => ({ order, old })))
 }
 
@@ -166,7 +166,7 @@ export function wasRefunded(match: Match): boolean {
 /** Whether an order's deposit is more than its tickets cost without these. */
 export const losesDeposit = (matches: readonly Match[]): boolean =>
   matches.some(({ order: { isPaid, depositMinor = 0, elsewhere } }) => {
-    const left = elsewhere.tickets.filter(own => !own.isCancelled && matches.every(({ old }) => old !== own))
+    const left = elsewhere.tickets.filter(ticket => !ticket.isCancelled && matches.every(({ old }) => old !== ticket))
     return !isPaid && depositMinor > ticketsMinor(left)
   })
 
@@ -186,10 +186,10 @@ export function wasPaidBackHere(match: Match): boolean {
 
 /** What a cancelled row comes to whose tickets the venue no longer has. */
 export function fateOfGone(all: readonly Match[]): Fate {
-  const matches = all.filter(own => !own.old.isCancelled)
+  const matches = all.filter(match => !match.old.isCancelled)
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
   const isDue = (match: Match) =>
-    wasRefunded(match) && match.order.held?.value.refunds.some(own => own.status === 'due')
+    wasRefunded(match) && match.order.held?.value.refunds.some(refund => refund.status === 'due')
   if (matches.some(isDue)) return 'still-due'
   const isRefundedInPart = ({ order: { held }, old }: Match) =>
     held?.value.refunds.some(
@@ -199,7 +199,7 @@ export function fateOfGone(all: readonly Match[]): Fate {
         amountMinor <
           ticketsMinor(
             held.value.elsewhere?.tickets.filter(
-              own => !own.isCancelled && lines.some(line => isSamePlace(line, own)),
+              ticket => !ticket.isCancelled && lines.some(line => isSamePlace(line, ticket)),
             ) ?? [],
           ),
     )
@@ -208,8 +208,8 @@ export function fateOfGone(all: readonly Match[]): Fate {
 
 /** Gives the barcode of a party's cancelled ticket to one that is left. */
 export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): void {
-  for (const gone of tickets.filter(own => own.isCancelled && own.isCodeShared)) {
-    const heir = tickets.find(own => !own.isCancelled && isOfParty(own, gone))
+  for (const gone of tickets.filter(ticket => ticket.isCancelled && ticket.isCodeShared)) {
+    const heir = tickets.find(ticket => !ticket.isCancelled && isOfParty(ticket, gone))
     if (!heir) continue
     const { code, formerCodes } = gone
     const next = { ...heir, code, formerCodes, partyCode: undefined, isCodeShared: true }
@@ -227,7 +227,7 @@ export function codesAfter(
   said: Pick<Ticket, 'code' | 'partyCode'>,
 ): Pick<OldTicket, 'code' | 'partyCode' | 'formerCodes'> {
   const { code, partyCode } = (said.code ?? said.partyCode) ? said : (old ?? {})
-  const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(own => own !== (code ?? partyCode))
+  const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(candidate => candidate !== (code ?? partyCode))
   return { code, partyCode, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
 
@@ -252,7 +252,7 @@ export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | un
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
   // The venue's own export has a party's barcode on the ticket that it has passed to.
   const isPassedOn = order.elsewhere.tickets.some(
-    own => own.isCodeShared && own.code === code && (!order.isOpen || isReprinted({ order, old: own })),
+    ticket => ticket.isCodeShared && ticket.code === code && (!order.isOpen || isReprinted({ order, old: ticket })),
   )
   const hasOtherCode = code
     ? code !== old.code && !old.isSplitOff && !isPassedOn

@@ -16,8 +16,8 @@ export function createMeant({ replica, clock }: Parts) {
 
   /** Two lists may use one number for two people. These are the orders of the buyers whom this file means. */
   function ofSameBuyer(family: readonly Known[]): Known[] {
-    const meant = family.filter(own => own.elsewhere.tickets.some(old => matched.has(old)))
-    return family.filter(({ buyer }) => meant.some(own => own.buyer === buyer))
+    const meant = family.filter(order => order.elsewhere.tickets.some(old => matched.has(old)))
+    return family.filter(({ buyer }) => meant.some(order => order.buyer === buyer))
   }
 
   const isAhead = (eventId: string) =>
@@ -25,7 +25,7 @@ export function createMeant({ replica, clock }: Parts) {
 
   /** Those for coming performances that the file has no row for. */
   const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
-    unmatched(those.filter(own => own.isOpen)).filter(
+    unmatched(those.filter(order => order.isOpen)).filter(
       ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
     )
 
@@ -35,7 +35,7 @@ export function createMeant({ replica, clock }: Parts) {
     isStillThere(match) &&
     isAhead(match.old.eventId) &&
     !(part as Entry<'tickets'>[]).some(
-      own => own.order.key === order.key && own.performance === match.old.eventId,
+      other => other.order.key === order.key && other.performance === match.old.eventId,
     )
 
   return { isLeftByFile, matched, unmatched, ofSameBuyer, onOtherDates, isAhead }

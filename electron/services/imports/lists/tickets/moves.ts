@@ -19,7 +19,7 @@ export function movesOf(
   function displacedBy(place: Place, n: number): OldTicket | undefined {
     const { order, old } = matches[n] ?? {}
     return isWhole && order?.isOpen && old?.eventId === eventId && !old.isCancelled
-      ? order.elsewhere.tickets.find(own => !own.isCancelled && !matched.has(own) && isSamePlace(own, place))
+      ? order.elsewhere.tickets.find(ticket => !ticket.isCancelled && !matched.has(ticket) && isSamePlace(ticket, place))
       : undefined
   }
   return {
@@ -28,15 +28,15 @@ export function movesOf(
     isLeft: (place: Place, n: number): boolean =>
       displacedBy(place, n) !== undefined ||
       matches.some(
-        (own, at) =>
-          own && !own.old.isCancelled && isSamePlace(own.old, place) && movesAway(tickets[at], own.old),
+        (match, at) =>
+          match && !match.old.isCancelled && isSamePlace(match.old, place) && movesAway(tickets[at], match.old),
       ),
     /** The valid tickets that would get another place. */
-    moving: matches.flatMap((own, n): Match[] => {
+    moving: matches.flatMap((match, n): Match[] => {
       const { areaId = '', slot = -1 } = tickets[n] ?? {}
-      if (!own || own.old.isCancelled || (own.old.eventId === eventId && !movesAway(tickets[n], own.old)))
+      if (!match || match.old.isCancelled || (match.old.eventId === eventId && !movesAway(tickets[n], match.old)))
         return []
-      return [own.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...own, old }))
+      return [match.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...match, old }))
     }),
   }
 }

@@ -49,8 +49,8 @@ export function saidOf({
     buyer,
     note,
     elsewhere: { ...elsewhere, tickets },
-    isPaid: status === 'released' || payments.some(own => isElsewhere(own) && !own.isDeposit),
-    depositMinor: payments.find(own => isElsewhere(own) && own.isDeposit)?.amountMinor,
+    isPaid: status === 'released' || payments.some(payment => isElsewhere(payment) && !payment.isDeposit),
+    depositMinor: payments.find(payment => isElsewhere(payment) && payment.isDeposit)?.amountMinor,
     at: startedAt,
   }
 }
@@ -92,12 +92,12 @@ export function orderOf(
   const { orderId, currency, elsewhere } = said
   const seller = elsewhere.agency ?? firstNames(state).soldBefore
   const { tax, productions } = venueCharges(state)
-  const valid = elsewhere.tickets.filter(own => !own.isCancelled)
+  const valid = elsewhere.tickets.filter(ticket => !ticket.isCancelled)
   const lines = withSeasons(
     state,
     orderId,
     valid,
-    valid.map(own => lineOf(state, own, isPaid ? seller : undefined)),
+    valid.map(ticket => lineOf(state, ticket, isPaid ? seller : undefined)),
   )
   const totalMinor = ticketsMinor(lines)
   const status = lines.length === 0 ? 'released' : isPaid ? 'sold' : 'reserved'
@@ -139,7 +139,7 @@ export function orderOf(
 /** A new state of an order, with the steps and the reprints that it has had here. A ticket stays one for the start that it was sold for. */
 export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   const printed = (line: TicketLine) => {
-    const { issue, eventStart = line.eventStart } = lines.find(own => isSamePlace(own, line)) ?? {}
+    const { issue, eventStart = line.eventStart } = lines.find(candidate => isSamePlace(candidate, line)) ?? {}
     return { ...line, eventStart, ...(issue && { issue }) }
   }
   return { ...order, operations, lines: order.lines.map(printed) }
@@ -190,14 +190,14 @@ function withSeasons(
   tickets: readonly OldTicket[],
   lines: TicketLine[],
 ): TicketLine[] {
-  if (!tickets.some(own => own.season)) return lines
+  if (!tickets.some(ticket => ticket.season)) return lines
   const timesOf = (line: TicketLine) =>
     seatOf(line.placeLabel) ? lines.filter(other => seatName(other) === seatName(line)).length : 0
   const inTurn = lines.toSorted((a, b) => timesOf(b) - timesOf(a) || seatName(a).localeCompare(seatName(b)))
   const seasonOf = (line: TicketLine) => tickets[lines.indexOf(line)]?.season
   const holderOf = (line: TicketLine) => {
     const together = inTurn.filter(
-      own => own.eventId === line.eventId && seasonOf(own)?.packageId === seasonOf(line)?.packageId,
+      other => other.eventId === line.eventId && seasonOf(other)?.packageId === seasonOf(line)?.packageId,
     )
     return shortHash(orderId, seasonOf(line)?.packageId, together.indexOf(line))
   }
@@ -206,9 +206,9 @@ function withSeasons(
     const { season, priceName = '' } = tickets[n] ?? {}
     if (!season) return line
     const holderId = holders[n] ?? ''
-    const dates = Math.max(2, holders.filter(own => own === holderId).length)
+    const dates = Math.max(2, holders.filter(holder => holder === holderId).length)
     const { prices = [] } = typesSelling(state, line)[0] ?? {}
-    const listed = prices.find(own => own.priceType === line.priceType) ?? prices[0]
+    const listed = prices.find(price => price.priceType === line.priceType) ?? prices[0]
     const singleMinor = Math.max(line.priceMinor, listed?.priceMinor ?? 0)
     return {
       ...line,

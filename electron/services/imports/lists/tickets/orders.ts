@@ -77,7 +77,7 @@ export async function openOrders(parts: Parts) {
     async numbered(number: string, eventId: string): Promise<Known | undefined> {
       if (/^\w+-\d{6,}$/.test(number) && !byNumber.has(number) && !searched.has(eventId)) {
         searched.add(eventId)
-        const orderIds = [...(await orderIdsOf(connection, eventId))].filter(own => !byId.has(own))
+        const orderIds = [...(await orderIdsOf(connection, eventId))].filter(orderId => !byId.has(orderId))
         for (const { order } of await readOrders(connection, orderIds))
           list({
             ...saidOf(order),
@@ -135,7 +135,7 @@ export async function familyOf(
   const withCode = tickets
     .flatMap(({ code = '' }) => orders.withCode(code) ?? [])
     .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
-    .filter(own => own.elsewhere.tickets.some(old => old.eventId === eventId))
+    .filter(order => order.elsewhere.tickets.some(old => old.eventId === eventId))
   return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
 }
 
@@ -146,11 +146,11 @@ export const nameOf = ({ value: { number, elsewhere, lines } }: HeldOrder): stri
 /** How many of an order's tickets its last import has brought or changed. */
 export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {
   const before =
-    (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(own => JSON.stringify(own)) ?? []
+    (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(ticket => JSON.stringify(ticket)) ?? []
   const { tickets = [] } = elsewhere ?? {}
-  const differing = before.length > 0 ? tickets.filter(own => !before.includes(JSON.stringify(own))) : []
+  const differing = before.length > 0 ? tickets.filter(ticket => !before.includes(JSON.stringify(ticket))) : []
   // Another buyer or a payment changes all of them.
   const changesAll =
     differing.length === 0 || ['status', 'buyer'].some(field => field in (brought?.before ?? {}))
-  return tickets.filter(own => differing.includes(own) || (changesAll && !own.isCancelled)).length
+  return tickets.filter(ticket => differing.includes(ticket) || (changesAll && !ticket.isCancelled)).length
 }

@@ -22,13 +22,13 @@ export function createOwnExport(orders: Orders) {
       const lines = new Set<TicketLine>()
       for (const { areaId, slot, priceMinor } of tickets) {
         const line = keptLines(order).find(
-          own =>
-            !met.has(own) &&
-            !lines.has(own) &&
-            own.eventId === eventId &&
-            own.areaId === areaId &&
-            own.slot === (slot ?? own.slot) &&
-            prices[order.lines.indexOf(own)] === priceMinor,
+          line =>
+            !met.has(line) &&
+            !lines.has(line) &&
+            line.eventId === eventId &&
+            line.areaId === areaId &&
+            line.slot === (slot ?? line.slot) &&
+            prices[order.lines.indexOf(line)] === priceMinor,
         )
         if (!line) return false
         lines.add(line)

@@ -44,8 +44,8 @@ export function openPlaces(
     return orderId === undefined || now?.state === 'block' ? now : read(blocksBehind.get(key))
   }
   const inventoryOf = (eventId: string) => replica.state.inventories.get(eventId)
-  const agencyAt = (place: Place, own = claimAt(place)) =>
-    own?.state === 'block' ? agencyOf(own, inventoryOf(place.eventId)?.event?.value ?? {}) : undefined
+  const agencyAt = (place: Place, claim = claimAt(place)) =>
+    claim?.state === 'block' ? agencyOf(claim, inventoryOf(place.eventId)?.event?.value ?? {}) : undefined
   const rivals = (place: Place) => rivalsOf(replica.state, { ...place, placeLabel: '' })
 
   /** A sold ticket outweighs a hold of the venue, but not another agency's quota. */
@@ -135,7 +135,7 @@ export function openPlaces(
       if (has?.has(key)) continue
       const block = blocksBehind.get(key)
       // The venue gets its standing places back first: the agency's other ticket is now one of its quota.
-      const heir = soldBeyond(line, own => Boolean(had?.has(own) && !has?.has(own)))
+      const heir = soldBeyond(line, key => Boolean(had?.has(key) && !has?.has(key)))
       const kept = heir ? undefined : block
       ops.push(kept ? put(key, kept) : remove(key), ...(block ? [remove(lentKey(line))] : []))
       blocksBehind.delete(key)
@@ -164,7 +164,7 @@ export function openPlaces(
         ),
       )
     }
-    return { ops, guards: [...new Map(guards.map(own => [own.key, own])).values()] }
+    return { ops, guards: [...new Map(guards.map(guard => [guard.key, guard])).values()] }
   }
 
   return {

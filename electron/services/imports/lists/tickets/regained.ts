@@ -16,7 +16,7 @@ export function withPlacesAgain<Value extends Order & Stored>(
 ): Value | undefined {
   const { inventories } = state
   const { elsewhere, lines } = before
-  const regained = lines.filter(line => !now.lines.some(own => isSamePlace(own, line)))
+  const regained = lines.filter(line => !now.lines.some(other => isSamePlace(other, line)))
   const isOutdated = (line: TicketLine) => {
     const inventory = inventories.get(line.eventId)
     const { status, start } = inventory?.event?.value ?? {}
@@ -42,10 +42,10 @@ export function withPlacesAgain<Value extends Order & Stored>(
     return place
   })
   if (others.includes(undefined)) return undefined
-  const moved = <Own extends Place>(own: Own): Own => ({
-    ...own,
-    ...others[taken.findIndex(line => isSamePlace(line, own))],
+  const moved = <Own extends Place>(place: Own): Own => ({
+    ...place,
+    ...others[taken.findIndex(line => isSamePlace(line, place))],
   })
-  const tickets = elsewhere.tickets.map(own => (own.isCancelled ? own : moved(own)))
+  const tickets = elsewhere.tickets.map(ticket => (ticket.isCancelled ? ticket : moved(ticket)))
   return markedAgain(before, { ...before, lines: lines.map(moved), elsewhere: { ...elsewhere, tickets } })
 }

@@ -20,7 +20,7 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
   function codesOf(part: Turn['part']) {
     const all =
       codes.get(part) ??
-      new Set((part as Sold[]).flatMap(own => withZeros(own).tickets.map(({ code }) => code)))
+      new Set((part as Sold[]).flatMap(row => withZeros(row).tickets.map(({ code }) => code)))
     codes.set(part, all)
     return all
   }
@@ -33,16 +33,16 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
     { part }: Turn,
   ): Promise<Match[]> {
     const ofBuyer: Known[] = []
-    for (const order of meant.filter(own => own.isOpen))
-      if (found.some(own => own?.order === order) || (await isBuyerOf(order, entry))) ofBuyer.push(order)
+    for (const order of meant.filter(order => order.isOpen))
+      if (found.some(match => match?.order === order) || (await isBuyerOf(order, entry))) ofBuyer.push(order)
     if (ofBuyer.length === 0) return []
     const rows = (part as Sold[]).filter(
-      own => own.performance === entry.performance && withZeros(own).order.key === entry.order.key,
+      other => other.performance === entry.performance && withZeros(other).order.key === entry.order.key,
     )
     return leftBehind(
       ofBuyer,
       eventId,
-      rows.flatMap(own => own.tickets),
+      rows.flatMap(row => row.tickets),
       isMatched,
     )
   }
@@ -63,10 +63,10 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
     const isListed = (code: string) => entry.order.onlyAdds === true || codesOf(turn.part).has(code)
     const isNamedByOrder = (name: string) =>
       (turn.part as Sold[]).some(
-        own =>
-          own.order.key === entry.order.key &&
-          own.performance === entry.performance &&
-          own.tickets.some(({ priceName = own.priceName }) => priceName === name),
+        other =>
+          other.order.key === entry.order.key &&
+          other.performance === entry.performance &&
+          other.tickets.some(({ priceName = other.priceName }) => priceName === name),
       )
     const named = entry.tickets.map(ticket =>
       taken(
@@ -87,6 +87,6 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
     const matches = withCompanions(named, eventId, isMatched).map(taken)
     if (!isWhole || isCancelled || matches.every(Boolean)) return matches
     const left = await movedAlong(entry, eventId, meant, matches, turn)
-    return matches.map(own => own ?? taken(left.shift()))
+    return matches.map(match => match ?? taken(left.shift()))
   }
 }

@@ -33,7 +33,7 @@ export async function cancelRest(
 ): Promise<{ fate: Fate; lost: Sold | undefined } | undefined> {
   const { orders, places, drafts, ofSameBuyer, unmatched, onOtherDates, entryOf } = desk
   const named = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
-    own => entry.order.number || own.buyer === rows.buyer,
+    order => entry.order.number || order.buyer === rows.buyer,
   )
   // Without a number, an order whose buyer has a corrected name is known only by its seats.
   const family = entry.order.number ? named : [...new Set([...named, ...rows.orders])]
@@ -44,7 +44,7 @@ export async function cancelRest(
   for (const { old } of rest) await places.load(old.eventId)
   // A moved ticket's seat may be among them already, with the ticket that it has displaced.
   const moved = rows.moved.filter(
-    ({ old }) => old.eventId === rest[0]?.old.eventId && !rest.some(own => isSamePlace(own.old, old)),
+    ({ old }) => old.eventId === rest[0]?.old.eventId && !rest.some(match => isSamePlace(match.old, old)),
   )
   const [first, ...more] = [...moved, ...rest]
   const lost = first && (await entryOf(first, ...more))

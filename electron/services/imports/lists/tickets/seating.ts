@@ -60,13 +60,13 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       const isOwn = stays !== undefined || (named !== undefined && isLeft(named, n))
       const holder = place && !isOwn ? places.holderOf(place, agency) : undefined
       const owner = orders.withCode(code)
-      const hasCode = (own: OldTicket) =>
-        own !== old &&
-        own.code?.toLowerCase() === code.toLowerCase() &&
-        !own.isCancelled &&
-        (own.eventId === eventId || !(owner && meant.includes(owner)))
+      const hasCode = (ticket: OldTicket) =>
+        ticket !== old &&
+        ticket.code?.toLowerCase() === code.toLowerCase() &&
+        !ticket.isCancelled &&
+        (ticket.eventId === eventId || !(owner && meant.includes(owner)))
       if (owner?.elsewhere.tickets.some(hasCode)) verdict = await refused('code-taken', owner)
-      else if (code && entry.tickets.findIndex(own => own.code === code) < n)
+      else if (code && entry.tickets.findIndex(ticket => ticket.code === code) < n)
         verdict = await refused('code-taken')
       else if (!place) verdict = await refused(inventory?.areas.size === 0 ? 'no-places' : 'full')
       else if (inventory && !placeAt(replica.state, inventory, place)) verdict = await refused('no-places')
@@ -74,7 +74,7 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
       else if (
         holder &&
         'orderId' in holder &&
-        meant.some(own => own.orderId === holder.orderId && !own.isOpen)
+        meant.some(order => order.orderId === holder.orderId && !order.isOpen)
       )
         verdict = { fate: 'kept' }
       else if (holder) verdict = await refused(('reason' in holder && holder.reason) || 'seat-taken', holder)

@@ -19,7 +19,7 @@ export function createTwinFinder({ replica, clock }: Parts, orders: Orders, matc
     if (entry.order.number || !entry.order.isWhole) return []
     const isListed = (old: OldTicket) =>
       (part as Sold[]).some(
-        own => own.performance === old.eventId && own.order.buyer?.name === entry.order.buyer?.name,
+        other => other.performance === old.eventId && other.order.buyer?.name === entry.order.buyer?.name,
       )
     const mayHaveMoved = (old: OldTicket) =>
       !matched.has(old) &&

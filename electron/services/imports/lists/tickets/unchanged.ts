@@ -19,7 +19,7 @@ export function fateWithoutChange(
   { matches, isOther, differs, isAmended }: Compared,
 ): Fate | undefined {
   const { order: first } = matches[0] ?? {}
-  const isThere = matches.every(own => own && isStillThere(own))
+  const isThere = matches.every(match => match && isStillThere(match))
   if (!differs.includes(true)) {
     const changedHere = first?.isOpen === false ? first.held?.value : undefined
     const hasMoreDeposit =
@@ -27,9 +27,9 @@ export function fateWithoutChange(
     if (changedHere && hasMoreDeposit) return 'unpaid-here'
     if (isAmended) return 'changed'
     if (!isThere) return 'kept'
-    const isCollected = changedHere?.status === 'sold' || matches.some(own => own?.old.isSplitOff)
+    const isCollected = changedHere?.status === 'sold' || matches.some(match => match?.old.isSplitOff)
     return state !== 'paid' && isCollected ? 'paid-here' : 'same'
   }
-  if (isThere && !isOther.includes(true) && matches.some(own => !own?.order.isOpen)) return 'unpaid-here'
-  return matches.some((own, n) => differs[n] && own?.order.isOpen === false) ? 'kept' : undefined
+  if (isThere && !isOther.includes(true) && matches.some(match => !match?.order.isOpen)) return 'unpaid-here'
+  return matches.some((match, n) => differs[n] && match?.order.isOpen === false) ? 'kept' : undefined
 }

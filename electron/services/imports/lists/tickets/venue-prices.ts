@@ -22,11 +22,11 @@ function venuePrices(
     const { priceType } = priceTypeOf(state, priceName, priceMinor === 0 && !isUnpriced)
     return typesSelling(state, { eventId, areaId, slot })
       .flatMap(({ prices }) => prices)
-      .find(own => own.priceType === priceType)?.priceMinor
+      .find(price => price.priceType === priceType)?.priceMinor
   })
 }
 
-const totalOf = (prices: Prices) => sum(prices.map(own => own ?? Number.NaN))
+const totalOf = (prices: Prices) => sum(prices.map(price => price ?? Number.NaN))
 
 /** The prices of a row's tickets as shares of their order's sum, if those that it has had or the venue's add up to that. */
 function sharesOfOrder(
@@ -35,11 +35,11 @@ function sharesOfOrder(
   matches: readonly (Match | undefined)[],
   part: readonly Sold[],
 ) {
-  const rows = part.filter(own => own.order.key === entry.order.key && own.state === entry.state)
-  const tickets = rows.flatMap(own => own.tickets)
-  const had = matches[0]?.order.elsewhere.tickets.filter(own => !own.isCancelled) ?? []
+  const rows = part.filter(other => other.order.key === entry.order.key && other.state === entry.state)
+  const tickets = rows.flatMap(row => row.tickets)
+  const had = matches[0]?.order.elsewhere.tickets.filter(ticket => !ticket.isCancelled) ?? []
   if (matches.every(Boolean) && had.length === tickets.length && ticketsMinor(had) === ticketsMinor(tickets))
-    return matches.map(own => own?.old.priceMinor)
+    return matches.map(match => match?.old.priceMinor)
   const listed = (row: Sold) =>
     ticketsMinor(row.tickets) === 0 ? row.tickets.map(() => 0) : venuePrices(state, row)
   return totalOf(rows.flatMap(listed)) === ticketsMinor(tickets) ? listed(entry) : undefined
@@ -56,11 +56,11 @@ export function withPrices(
   matches: readonly (Match | undefined)[],
   part: readonly Sold[],
 ): Sold {
-  const had = matches.map(own => own?.old.priceMinor)
+  const had = matches.map(match => match?.old.priceMinor)
   function pricesOf(): Prices | undefined {
     if (entry.isUnpriced) {
       const due = entry.state === 'unpaid' ? venuePrices(state, entry) : []
-      return had.map((own, n) => own ?? due[n])
+      return had.map((price, n) => price ?? due[n])
     }
     const shares = entry.order.hasOneSum ? sharesOfOrder(state, entry, matches, part) : undefined
     if (shares || !entry.isSumShared) return shares
@@ -70,7 +70,7 @@ export function withPrices(
   return prices
     ? {
         ...entry,
-        tickets: entry.tickets.map((own, n) => ({ ...own, priceMinor: prices[n] ?? own.priceMinor })),
+        tickets: entry.tickets.map((ticket, n) => ({ ...ticket, priceMinor: prices[n] ?? ticket.priceMinor })),
       }
     : entry
 }

@@ -23,10 +23,10 @@ export function zerosOf(records: readonly HeldOrder[]): (entry: Entry<'tickets'>
     return {
       ...entry,
       order: number === order.number ? order : { ...order, number, key: `#${number}` },
-      tickets: tickets.map(own => ({
-        ...own,
-        code: own.code && whole([performance, number && bare(number)], own.code),
-        partyCode: own.partyCode && whole([performance, number && bare(number)], own.partyCode),
+      tickets: tickets.map(ticket => ({
+        ...ticket,
+        code: ticket.code && whole([performance, number && bare(number)], ticket.code),
+        partyCode: ticket.partyCode && whole([performance, number && bare(number)], ticket.partyCode),
       })),
     }
   }

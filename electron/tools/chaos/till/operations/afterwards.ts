@@ -99,7 +99,7 @@ export const afterwardOperations: readonly Operation[] = [
     can: hasSold,
     async run(window) {
       const { selling, seller } = window.terminal
-      const order = await recentOrder(window, own => dueCalledOff(own).length > 0)
+      const order = await recentOrder(window, order => dueCalledOff(order).length > 0)
       const wantsGift = window.random.below(2) === 0
       if (order)
         await change(window, 'pay back', order.orderId, step =>

@@ -25,7 +25,7 @@ function someGoods({ random }: Window): WantedPiece[] {
 
 const keptPiece = ({ status, goods = [] }: Order) =>
   status === 'sold' ? goods.findIndex(({ returnedIn }) => !returnedIn) : -1
-const withGoods = ({ sold }: Window) => sold.map(own => own.order).filter(own => keptPiece(own) >= 0)
+const withGoods = ({ sold }: Window) => sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
 
 /** Articles, gift cards, donations and deposits. */
 export const goodsOperations: readonly Operation[] = [

@@ -45,7 +45,7 @@ export function pick(
       : { selection: selectionOf([seat.seat]), seat }
   }
   const pitch = plan.pitch * view.camera.scale
-  const label = labels.find(own => pitch >= own.fromPitch && isWithin(labelBox(plan, own), at))
+  const label = labels.find(label => pitch >= label.fromPitch && isWithin(labelBox(plan, label), at))
   const row = label?.kind === 'row' && drawn.seatAt(plan.rows[label.of]?.first ?? 0)?.row
   if (row) return { selection: wholeRows(hall, [row]) }
   if (label) return { selection: wholeSections(hall, hall.sections.slice(label.of, label.of + 1)) }

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test'
-import { type Host, outsideHost, outsideTier } from './e2e/hosts'
+import { type HostKind, outsideHost, outsideTier } from './e2e/hosts'
 
 // No test serves phones, guests or programs beyond this computer.
 process.env.TICKETCD_SERVE_AT = '127.0.0.1'
@@ -9,9 +9,9 @@ const gallery = '**/looks/*.spec.ts'
 /** The scripts of `npm test` and `npm run test:long` name their tier, and the host that runs most of it. */
 const { TICKETCD_TIER: tier, TICKETCD_FIRST_HOST: firstHost } = process.env
 
-const isSecond = (host: Host) => (firstHost ?? host) !== host
+const isSecond = (host: HostKind) => (firstHost ?? host) !== host
 
-const inHost = (name: string, host: Host) => ({
+const inHost = (name: string, host: HostKind) => ({
   name,
   testIgnore: gallery,
   grepInvert: [...outsideTier(tier, isSecond(host)), ...outsideHost(host, isSecond(host))],

@@ -7,13 +7,13 @@ import { startDesktopTill } from './drivers/desktop'
 import { type FilledFolder, filledFolder } from './drivers/filled-folder'
 import { atHandSpeed } from './drivers/hand-speed'
 import { signOffFor } from './drivers/sign-off'
-import { type DataDir, type Till, type TillOptions, temporaryDataDir } from './drivers/till'
+import { type DataDir, type TillDriver, type TillDriverOptions, temporaryDataDir } from './drivers/till'
 import { type CounterPage, openCounter } from './pages/counter-page'
 import { SignInPage } from './pages/sign-in-page'
 
 interface TestFixtures {
   /** Starts a further till; it ends with the test. */
-  startTill(options: TillOptions): Promise<Till>
+  startTill(options: TillDriverOptions): Promise<TillDriver>
   /** A window of the worker's till with the demo's cashier signed in. */
   counter: CounterPage
   /** Closes the test's windows after it. A window whose till has ended would go on calling it for the rest of the run. */
@@ -24,17 +24,17 @@ interface WorkerFixtures {
   /** The browser that shows the browser host's pages; undefined on the desktop. */
   engine: Browser | undefined
   /** Starts a till in the project's host. The caller ends it. */
-  launch(options: TillOptions & { dataDir: string }): Promise<Till>
+  launch(options: TillDriverOptions & { dataDir: string }): Promise<TillDriver>
   /** The nodes of `till`. A spec that needs more says `test.use({ nodes: 3 })`, and gets a worker of its own. */
   nodes: 1 | 3
   /** A till with the demo venue on an embedded cluster of its own, shared by the specs of a worker. */
-  till: Till
+  till: TillDriver
   /** The demo venue on one node, for the specs that need a venue of their own. */
   demoFolder: FilledFolder
 }
 
 /** The worker's `till`, once a spec has asked for it. */
-let shared: Till | undefined
+let shared: TillDriver | undefined
 
 export const test = base.extend<TestFixtures, WorkerFixtures>({
   engine: [
@@ -95,7 +95,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     { scope: 'worker' },
   ],
   startTill: async ({ launch, demoFolder }, use) => {
-    const started: { till: Till; folder: DataDir }[] = []
+    const started: { till: TillDriver; folder: DataDir }[] = []
     await use(async options => {
       const folder = await folderFor(options, demoFolder)
       const till = await launch({ ...options, dataDir: folder.dataDir })
@@ -120,13 +120,13 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
 })
 
 /** Waits until people can sign in at a new till. */
-async function filled(till: Till): Promise<Till> {
+async function filled(till: TillDriver): Promise<TillDriver> {
   await new SignInPage(await till.openWindow()).ready()
   await till.closeWindows()
   return till
 }
 
-async function folderFor(options: TillOptions, demoFolder: FilledFolder): Promise<DataDir> {
+async function folderFor(options: TillDriverOptions, demoFolder: FilledFolder): Promise<DataDir> {
   const { dataDir, demo, nodes, endpoints, now } = options
   if (dataDir) return { dataDir, remove: async () => {} }
   const isUsualDemo = demo && nodes === 1 && !endpoints && now === undefined

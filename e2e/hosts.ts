@@ -12,7 +12,7 @@ const tags = {
   only: { desktop: '@only-desktop', browser: '@only-browser' },
 }
 
-export type Host = keyof typeof tags.only
+export type HostKind = keyof typeof tags.only
 
 /** A journey through a capability: `npm test -- <capability>` runs it too. */
 export const journey = { tag: tags.journey } satisfies TestDetails
@@ -27,7 +27,7 @@ export const inBothHosts = ({ tag = [] }: TestDetails): TestDetails => ({ tag: [
 export const inSoak = { tag: tags.soak } satisfies TestDetails
 
 /** A test that has no meaning in the other host, and why. */
-export function onlyIn(host: Host, reason: string, { tag = [] }: TestDetails = {}): TestDetails {
+export function onlyIn(host: HostKind, reason: string, { tag = [] }: TestDetails = {}): TestDetails {
   return { tag: [tags.only[host], tag].flat(), annotation: { type: `only ${host}`, description: reason } }
 }
 
@@ -48,7 +48,7 @@ export function outsideTier(tier: string | undefined, isSecondHost = false): Reg
 }
 
 /** The tests that a host leaves out. A second host runs only what the first cannot, and the tests for both. */
-export function outsideHost(host: Host, isSecond: boolean): RegExp[] {
+export function outsideHost(host: HostKind, isSecond: boolean): RegExp[] {
   const ofTheOther = having(tags.only[host === 'desktop' ? 'browser' : 'desktop'])
   return isSecond ? [ofTheOther, lacking(tags.only[host], tags.bothHosts)] : [ofTheOther]
 }

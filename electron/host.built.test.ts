@@ -14,7 +14,7 @@ import { readRunning } from './cluster/data-folder'
 import { ensureBuilt, inBuild } from './tools/testing/built'
 import { listeningOf } from './tools/testing/listening'
 import { eventually } from './tools/testing/patience'
-import { openWindow, type Window } from './tools/testing/window'
+import { openWindow, type TestWindow } from './tools/testing/window'
 
 /** Nobody listens there: the host is shown, not the cluster. */
 const nowhere = 'http://127.0.0.1:1'
@@ -197,7 +197,7 @@ socket.on('open', () => {
 `
 
 /** Resolves when a till's page is told all of this. */
-async function statusLike({ terminal }: Window, wanted: Partial<TerminalStatus>): Promise<void> {
+async function statusLike({ terminal }: TestWindow, wanted: Partial<TerminalStatus>): Promise<void> {
   for await (const { value } of await terminal.system.status({}))
     if (isDeepStrictEqual({ ...value, ...wanted }, value)) return
 }

@@ -1,8 +1,8 @@
 import { expectAccessible } from '../drivers/accessible'
 import { tillsNow } from '../drivers/clock'
-import { type Foyer, fitOut } from '../drivers/foyer'
+import { type FoyerDriver, fitOut } from '../drivers/foyer'
 import { scan } from '../drivers/scanner'
-import { type Till, temporaryDataDir } from '../drivers/till'
+import { type TillDriver, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { byTouch, journey } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
@@ -12,8 +12,8 @@ const standing = 'Night Freight'
 const strange = '<b>Zoë</b> Ζωή Зоя زوي 佐伊 =1+1'
 
 let folder: Awaited<ReturnType<typeof temporaryDataDir>>
-let till: Till
-let foyer: Foyer
+let till: TillDriver
+let foyer: FoyerDriver
 
 test.beforeAll('an open page says that its till is gone, and goes on when it is back', async ({ launch }) => {
   folder = await temporaryDataDir()

@@ -1,7 +1,7 @@
 import { keyspace } from '../../electron/data/keyspace/index'
 import { startFakeCardTerminal } from '../../electron/tools/testing/fake-card-terminal/index'
 import { connectTo } from '../drivers/cluster'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 import { ExchangePage } from '../pages/exchange-page'
@@ -10,7 +10,7 @@ import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 /** Ends every basket, as the end of its hold does. */
-async function loseBaskets({ endpoints }: Till) {
+async function loseBaskets({ endpoints }: TillDriver) {
   const keys = connectTo(endpoints)
   for await (const { kvs } of keys.pages(keyspace.basket.prefix()))
     for (const leaseId of new Set(kvs.flatMap(kv => kv.leaseId ?? []))) await keys.leases.revoke(leaseId)

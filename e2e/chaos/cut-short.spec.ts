@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
-import { type Till, temporaryDataDir } from '../drivers/till'
+import { type TillDriver, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, onlyIn } from '../hosts'
 import { CounterPage, openCounter } from '../pages/counter-page'
@@ -10,7 +10,7 @@ import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 /** Kills the till during a sale (two adults, paid with €30) that has not reached the cluster. */
-async function dieInSale(till: Till, line: Awaited<ReturnType<typeof brokenLine>>): Promise<CounterPage> {
+async function dieInSale(till: TillDriver, line: Awaited<ReturnType<typeof brokenLine>>): Promise<CounterPage> {
   const counter = await openCounter(till)
   await counter.openEvent('The Big Céilí')
   line.proxy.stall('requests')

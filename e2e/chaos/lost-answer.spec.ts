@@ -2,7 +2,7 @@ import type { Connection } from '../../electron/cluster/etcd/model'
 import { keyspace } from '../../electron/data/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { brokenLine } from '../drivers/broken-line'
-import { type Till, temporaryDataDir } from '../drivers/till'
+import { type TillDriver, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
@@ -21,7 +21,7 @@ async function ordersOf(keys: Connection, terminalId: string): Promise<string[]>
 }
 
 /** A window of `till` with one adult in the basket, and the till's own id. */
-async function windowWithOneAdult(till: Till) {
+async function windowWithOneAdult(till: TillDriver) {
   const counter = await openCounter(till)
   await counter.openEvent(event)
   await counter.page.keyboard.press('F1')

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expectAccessible } from '../drivers/accessible'
 import { inviteOnLoopback } from '../drivers/invite'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
@@ -14,7 +14,7 @@ const patiently = { timeout: 60_000 }
 const open = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).first().click()
 
 /** The background processes that run a till's node. */
-function nodeAgentsOf(till: Till): number[] {
+function nodeAgentsOf(till: TillDriver): number[] {
   const folder = join(till.dataDir, 'computers')
   const runs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     path => basename(path) === 'run.json',
@@ -22,7 +22,7 @@ function nodeAgentsOf(till: Till): number[] {
   return runs.map(path => JSON.parse(readFileSync(join(folder, path), 'utf8')).pid)
 }
 
-async function cutPower(till: Till): Promise<void> {
+async function cutPower(till: TillDriver): Promise<void> {
   for (const pid of nodeAgentsOf(till)) process.kill(pid, 'SIGKILL')
   await till.kill()
 }

@@ -5,7 +5,7 @@ import { mayMount } from '../../electron/tools/testing/hanging-disk'
 import { makeUsbDrive } from '../../electron/tools/testing/usb-drive'
 import { appOf, systemDialogs } from '../drivers/electron-main'
 import { testFolder } from '../drivers/saved-file'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { onlyIn } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
@@ -13,7 +13,7 @@ import { SignInPage } from '../pages/sign-in-page'
 const goTo = (page: Page, path: string) => page.evaluate(path => location.assign(`#${path}`), path)
 const browse = { name: 'Browse…' }
 
-async function openBackups(till: Till): Promise<Page> {
+async function openBackups(till: TillDriver): Promise<Page> {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await goTo(page, '/cluster/backups')

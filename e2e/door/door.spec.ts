@@ -11,13 +11,13 @@ import { quietLog } from '../../electron/tools/testing/log'
 import { brokenLine } from '../drivers/broken-line'
 import { launchLightBrowser } from '../drivers/browser-host'
 import { scan } from '../drivers/scanner'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 /** The paid orders of adults for a performance, with the codes that this till would print. */
-async function partiesAt({ endpoints, dataDir }: Till, eventId: string) {
+async function partiesAt({ endpoints, dataDir }: TillDriver, eventId: string) {
   const kept = keptIn(dataDir)
   const signer = createSigner((await kept.terminalId.read()) ?? '', (await kept.ticketKey.read()) ?? '')
   const connection = connect({ endpoints, namespace: defaultNamespace, seed: 'spec', log: quietLog })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type Browser, type BrowserContext, chromium } from '@playwright/test'
 import { nodeOptionsFor, shiftClock, shiftOf } from './clock'
-import { flagsOf, type Till, type TillOptions, usualViewport } from './till'
+import { flagsOf, type TillDriver, type TillDriverOptions, usualViewport } from './till'
 
 const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js')
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
@@ -69,8 +69,8 @@ function launchFirstOf(programs: string[]): Promise<Browser> {
 export async function startBrowserTill(
   browser: Browser,
   dataDir: string,
-  options: TillOptions,
-): Promise<Till> {
+  options: TillDriverOptions,
+): Promise<TillDriver> {
   const { now, isAttended = false, hostScript = ownScript } = options
   const shiftMs = shiftOf(options)
   const headless = isAttended ? [] : ['--headless']

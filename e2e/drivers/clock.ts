@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill'
 import { type Clock, systemClock } from '../../electron/platform/clock'
-import type { TillOptions } from './till'
+import type { TillDriverOptions } from './till'
 
 /** The last time that it was half past eight in the evening in the demo venue. */
 function lastEveningMs(): number {
@@ -20,7 +20,7 @@ export const eveningShiftMs = lastEveningMs() - Date.now()
 export const tillsNow = (): number => Date.now() + eveningShiftMs
 
 /** What is added to the clock of a till that starts now with these options. */
-export const shiftOf = ({ now, clockShiftMs = 0 }: TillOptions): number =>
+export const shiftOf = ({ now, clockShiftMs = 0 }: TillDriverOptions): number =>
   now === undefined ? clockShiftMs : Date.parse(now) - Date.now()
 
 /** For a terminal that a spec runs in its own process, beside those tills. */

@@ -5,12 +5,12 @@ import { type ElectronApplication, _electron as electron, expect, type Page } fr
 import { installedElectron } from '../../resources/start/runtime.mjs'
 import { nodeOptionsFor, shiftClock, shiftOf } from './clock'
 import { inMain } from './in-main'
-import { flagsOf, type Till, type TillOptions, usualViewport } from './till'
+import { flagsOf, type TillDriver, type TillDriverOptions, usualViewport } from './till'
 
 const project = join(import.meta.dirname, '..', '..')
 
 /** A till in Electron. */
-export interface DesktopTill extends Till {
+export interface DesktopTill extends TillDriver {
   readonly app: ElectronApplication
 }
 
@@ -21,7 +21,7 @@ const apps = new WeakMap<Page, ElectronApplication>()
 export const desktopOf = (page: Page): ElectronApplication | undefined => apps.get(page)
 
 /** Starts the built application on Electron's runtime. `openWindow` first gives the window that the start opens. */
-export async function startDesktopTill(dataDir: string, options: TillOptions): Promise<DesktopTill> {
+export async function startDesktopTill(dataDir: string, options: TillDriverOptions): Promise<DesktopTill> {
   const runtime = installedElectron()
   if (!runtime) throw new Error("Electron's runtime is not installed: `npm test` fetches it")
   const { now, endsWithLastWindow = false, isAttended = false } = options

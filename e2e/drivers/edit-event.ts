@@ -3,10 +3,10 @@ import type { Event, TicketType } from '#shared/events/event'
 import { put } from '../../electron/cluster/etcd/txn/index'
 import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
 /** Lets a test edit the event on a counter's screen as a manager would, and restore it afterwards. */
-export async function editEvent(till: Till, page: Page) {
+export async function editEvent(till: TillDriver, page: Page) {
   const keys = connectTo(till.endpoints)
   const eventId = decodeURIComponent(new URL(page.url()).hash.split('/').at(-1) ?? '')
   const prefix = keyspace.ticketType.prefix(eventId)

@@ -5,15 +5,15 @@ import { keyspace } from '../../electron/data/keyspace/index'
 import { startFakeCardTerminal } from '../../electron/tools/testing/fake-card-terminal/index'
 import { startFakePrinter } from '../../electron/tools/testing/fake-printer/index'
 import { connectTo } from './cluster'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
-export type Foyer = Awaited<ReturnType<typeof fitOut>>
+export type FoyerDriver = Awaited<ReturnType<typeof fitOut>>
 
 /**
  * Gives a till a printer and a card terminal, which it uses from its next start on.
  * @param edits changes to the performances of these names
  */
-export async function fitOut(till: Till, edits: Record<string, (event: Event) => Partial<Event>>) {
+export async function fitOut(till: TillDriver, edits: Record<string, (event: Event) => Partial<Event>>) {
   const printer = await startFakePrinter()
   const device = await startFakeCardTerminal()
   const keys = connectTo(till.endpoints)

@@ -1,10 +1,10 @@
 import { put } from '../../electron/cluster/etcd/txn/index'
 import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
 /** Stores a gift card of €25. @returns the connection, which the caller closes */
-export async function giveGiftCard(till: Till, code = 'GIFT-25') {
+export async function giveGiftCard(till: TillDriver, code = 'GIFT-25') {
   const keys = connectTo(till.endpoints)
   const gift = { balanceMinor: 25_00, issuedMinor: 25_00, currency: 'EUR' }
   await keys.txn({

@@ -1,12 +1,12 @@
 import type { ElectronApplication, JSHandle, Page } from '@playwright/test'
 
-type Work<Subject, Argument, Result> = (subject: Subject, argument: Argument) => Result | Promise<Result>
+type MainProcessCallback<Subject, Argument, Result> = (subject: Subject, argument: Argument) => Result | Promise<Result>
 
 /**
  * Playwright's `evaluate` interrupts a busy main process, and V8 may then collect the answer before it is sent. So the work
  * waits for the event loop's next turn, which holds on to the answer.
  */
-function atNextTurn(work: Work<never, never, unknown>) {
+function atNextTurn(work: MainProcessCallback<never, never, unknown>) {
   const source = `return new Promise(setImmediate).then(() => (${work})(...given))`
   return new Function('...given', source) as (...given: unknown[]) => never
 }
@@ -14,28 +14,28 @@ function atNextTurn(work: Work<never, never, unknown>) {
 /** Runs `work` in Electron's main process. Like a function for `evaluate`, it sees nothing but its arguments. */
 export const inMain = <Result, Argument = undefined>(
   app: ElectronApplication,
-  work: Work<typeof import('electron'), Argument, Result>,
+  work: MainProcessCallback<typeof import('electron'), Argument, Result>,
   argument?: Argument,
 ): Promise<Result> => app.evaluate(atNextTurn(work), argument)
 
 /** Something that stays in the main process; calling this runs `work` on it there. */
-export type Kept<Subject> = <Result, Argument = undefined>(
-  work: Work<Subject, Argument, Result>,
+export type MainProcessHandle<Subject> = <Result, Argument = undefined>(
+  work: MainProcessCallback<Subject, Argument, Result>,
   argument?: Argument,
 ) => Promise<Result>
 
 /** Runs `make` in the main process, and keeps its result there. */
 export async function keptInMain<Subject, Argument = undefined>(
   app: ElectronApplication,
-  make: Work<typeof import('electron'), Argument, Subject>,
+  make: MainProcessCallback<typeof import('electron'), Argument, Subject>,
   argument?: Argument,
-): Promise<Kept<Subject>> {
+): Promise<MainProcessHandle<Subject>> {
   const handle: JSHandle = await app.evaluateHandle(atNextTurn(make), argument)
   return (work, argument) => handle.evaluate(atNextTurn(work), argument)
 }
 
 /** The window that shows `page`. */
-export async function windowOf(app: ElectronApplication, page: Page): Promise<Kept<Electron.BrowserWindow>> {
+export async function windowOf(app: ElectronApplication, page: Page): Promise<MainProcessHandle<Electron.BrowserWindow>> {
   const session = await app.context().newCDPSession(page)
   const { targetInfo } = await session.send('Target.getTargetInfo')
   await session.detach()

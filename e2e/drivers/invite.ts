@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test'
 import { demoPassword } from '../pages/sign-in-page'
 import { secondLine } from './second-line'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
 /**
  * Opens an invitation at 127.0.0.1, which the page does not offer, so that nothing is sent to the network.
  * @returns the code that the open page of the tills shows
  */
-export async function inviteOnLoopback(till: Till, page: Page, { keepsData = false } = {}): Promise<string> {
+export async function inviteOnLoopback(till: TillDriver, page: Page, { keepsData = false } = {}): Promise<string> {
   const line = await secondLine(till, page)
   await line.terminal.session.signIn({ username: 'fergal', password: demoPassword.admin })
   await line.terminal.invitations.invite({ address: '127.0.0.1', keepsData })

@@ -3,14 +3,14 @@ import { createORPCClient } from '@orpc/client'
 import { RPCLink } from '@orpc/client/message-port'
 import type { Page } from '@playwright/test'
 import { readRunning } from '../../electron/cluster/data-folder/index'
-import { openWindow, type Window } from '../../electron/tools/testing/window'
-import type { Till } from './till'
+import { openWindow, type TestWindow } from '../../electron/tools/testing/window'
+import type { TillDriver } from './till'
 
 /**
  * A further connection to the till that shows `page`, with a sign-in of its own, for what a spec does off the screen.
  * On the desktop it passes through the page, and ends when that is loaded again.
  */
-export async function secondLine(till: Till, page: Page): Promise<Window> {
+export async function secondLine(till: TillDriver, page: Page): Promise<TestWindow> {
   const address = (await readRunning(till.dataDir))?.address
   if (address) return openWindow(address)
   const { port1: near, port2: relay } = new MessageChannel()

@@ -3,9 +3,9 @@ import { put } from '../../electron/cluster/etcd/txn/index'
 import { keyspace } from '../../electron/data/keyspace/index'
 import { tillsNow } from './clock'
 import { connectTo } from './cluster'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
-const idOf = ({ dataDir }: Till) =>
+const idOf = ({ dataDir }: TillDriver) =>
   keptIn(dataDir)
     .terminalId.read()
     .catch(() => undefined)
@@ -14,7 +14,7 @@ const idOf = ({ dataDir }: Till) =>
  * Signs off for a till that has ended, in case it was killed or cut off. Otherwise `remaining` would report it as off
  * line a minute later, in the middle of another test.
  */
-export async function signOffFor(ended: Till, remaining: Till): Promise<void> {
+export async function signOffFor(ended: TillDriver, remaining: TillDriver): Promise<void> {
   const terminalId = await idOf(ended)
   if (terminalId === undefined || terminalId === (await idOf(remaining))) return
   const keys = connectTo(remaining.endpoints)

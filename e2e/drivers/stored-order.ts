@@ -1,8 +1,8 @@
 import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
-export async function storedOrder(till: Till, number: string) {
+export async function storedOrder(till: TillDriver, number: string) {
   const keys = connectTo(till.endpoints)
   for await (const { kvs } of keys.pages(keyspace.order.prefix()))
     for (const kv of kvs.filter(({ value }) => value.includes(`"${number}"`))) {

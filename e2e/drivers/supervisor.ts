@@ -2,10 +2,10 @@ import { expect } from '@playwright/test'
 import { openCounter } from '../pages/counter-page'
 import { ManagePage } from '../pages/manage-page'
 import { demoPassword } from '../pages/sign-in-page'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
 /** The demo's manager chooses a PIN on a window of their own. */
-export async function setPin(till: Till, pin: string): Promise<void> {
+export async function setPin(till: TillDriver, pin: string): Promise<void> {
   const { page } = await openCounter(till, 'manager')
   await new ManagePage(page).open('Your PIN')
   await page.getByLabel('Current password').fill(demoPassword.manager)

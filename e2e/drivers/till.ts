@@ -6,18 +6,18 @@ import type { Page } from '@playwright/test'
 export const usualViewport = { width: 1280, height: 720 }
 
 /** A window's size and input device. */
-export interface WindowOptions {
+export interface TillWindowOptions {
   viewport?: { width: number; height: number }
   /** Browser host only: emulates a touch screen. */
   hasTouch?: boolean
 }
 
 /** One terminal with its windows, whichever host it runs in. */
-export interface Till {
+export interface TillDriver {
   readonly dataDir: string
   readonly endpoints: string[]
   readonly pid: number
-  openWindow(options?: WindowOptions): Promise<Page>
+  openWindow(options?: TillWindowOptions): Promise<Page>
   /** Closes its windows, and forgets what they have stored. The till goes on. */
   closeWindows(): Promise<void>
   /** Ends it as its user would. */
@@ -26,7 +26,7 @@ export interface Till {
   kill(): Promise<void>
 }
 
-export interface TillOptions {
+export interface TillDriverOptions {
   /** Without endpoints, the till starts its own cluster. */
   endpoints?: string[]
   demo?: boolean
@@ -50,7 +50,7 @@ export interface TillOptions {
 }
 
 /** The flags that a till of these options is started with. */
-export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: TillOptions): string[] {
+export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: TillDriverOptions): string[] {
   return [
     ...['--data-dir', dataDir],
     ...(endpoints ? ['--endpoints', endpoints.join(',')] : []),

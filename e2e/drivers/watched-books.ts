@@ -1,9 +1,9 @@
 import { keyspace, prefixEnd } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
-import type { Till } from './till'
+import type { TillDriver } from './till'
 
 /** Follows all changes of orders, places and drawers from now on. */
-export async function watchBooks(till: Till) {
+export async function watchBooks(till: TillDriver) {
   const keys = connectTo(till.endpoints)
   const { revision } = await keys.range('a', 'b')
   const prefixes = [keyspace.order, keyspace.claim, keyspace.drawer].map(kind => kind.prefix())

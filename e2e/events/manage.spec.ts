@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { inDays, ManagePage } from '../pages/manage-page'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
-async function manager(till: Till): Promise<ManagePage> {
+async function manager(till: TillDriver): Promise<ManagePage> {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('manager')
   return new ManagePage(page)

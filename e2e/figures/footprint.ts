@@ -30,7 +30,7 @@ export async function collectedHeap(session: CDPSession): Promise<number> {
   return usage.usedSize + (usage.backingStorageSize ?? 0)
 }
 
-interface Snapshot {
+interface HeapSnapshot {
   snapshot: { meta: { node_fields: string[]; node_types: [string[], ...unknown[]] } }
   nodes: number[]
 }
@@ -40,7 +40,7 @@ async function compiledCode(session: CDPSession): Promise<number> {
   const chunks: string[] = []
   session.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk))
   await session.send('HeapProfiler.takeHeapSnapshot', { reportProgress: false })
-  const { snapshot, nodes } = JSON.parse(chunks.join('')) as Snapshot
+  const { snapshot, nodes } = JSON.parse(chunks.join('')) as HeapSnapshot
   const { node_fields: fields, node_types: types } = snapshot.meta
   const [type, size] = [fields.indexOf('type'), fields.indexOf('self_size')]
   const code = types[0].indexOf('code')

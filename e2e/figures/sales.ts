@@ -20,14 +20,14 @@ const mostRows = 200
 const standing = ['The Big Céilí', 'Glasshouse Riot', 'Amara Diallo & the Slow Trains']
 const seated = ['The Salt Road', 'Ferry', 'Sibelius Five']
 /** One round of sales; after each, the next event is opened. */
-const round: readonly Sale[] = [
-  ...Array<Sale>(6).fill(forCash),
+const round: readonly SaleScript[] = [
+  ...Array<SaleScript>(6).fill(forCash),
   withFifty,
   byCard,
-  ...Array<Sale>(2).fill(onTheMap),
+  ...Array<SaleScript>(2).fill(onTheMap),
 ]
 
-type Sale = (counter: CounterPage) => Promise<void>
+type SaleScript = (counter: CounterPage) => Promise<void>
 
 /**
  * Makes `sales` sales with real keys and clicks, in a real browser, at a till with its own cluster. Measures how fast

@@ -6,16 +6,16 @@ import type { Browser, Page } from '@playwright/test'
  */
 export interface Trace {
   /** When script ran, without overlaps, in order. */
-  script: readonly Span[]
+  script: readonly TraceSpan[]
   /** Whole tasks of the thread: script, layout, drawing, everything. */
-  tasks: readonly Span[]
+  tasks: readonly TraceSpan[]
   /** When the thread began each frame. */
   frames: readonly number[]
   /** When a message from the terminal came in. */
   messages: readonly number[]
 }
 
-export interface Span {
+export interface TraceSpan {
   start: number
   end: number
   /** Processor time between start and end. */
@@ -92,8 +92,8 @@ function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number }
 }
 
 /** The spans that are not inside another span. A thread's spans nest and never partly overlap. */
-function outermost(spans: readonly Span[]): Span[] {
-  const found: Span[] = []
+function outermost(spans: readonly TraceSpan[]): TraceSpan[] {
+  const found: TraceSpan[] = []
   for (const span of spans) if (span.start >= (found.at(-1)?.end ?? 0)) found.push(span)
   return found
 }
@@ -104,8 +104,8 @@ export function scriptByFrame({ script, frames }: Trace): number[] {
 }
 
 /** Merges script spans that are less than `quietMs` apart into bursts. */
-export function bursts(script: readonly Span[], quietMs: number): Span[] {
-  const found: Span[] = []
+export function bursts(script: readonly TraceSpan[], quietMs: number): TraceSpan[] {
+  const found: TraceSpan[] = []
   for (const { start, end, ms } of script) {
     const last = found.at(-1)
     if (last && start - last.end < quietMs) {
@@ -116,6 +116,6 @@ export function bursts(script: readonly Span[], quietMs: number): Span[] {
   return found
 }
 
-function sumWithin(spans: readonly Span[], from: number, until: number): number {
+function sumWithin(spans: readonly TraceSpan[], from: number, until: number): number {
   return spans.reduce((sum, { start, ms }) => (start >= from && start < until ? sum + ms : sum), 0)
 }

@@ -5,7 +5,7 @@ import { keyspace, prefixEnd } from '../../electron/data/keyspace/index'
 import { eveningShiftMs } from '../drivers/clock'
 
 /** The cluster's data about one till at one moment. */
-export interface Books {
+export interface MonkeyRecords {
   /** The tickets held for the customer at the till. */
   held: { tickets: number; totalMinor: number }
   /** The orders that were made since the walk began, at any till. */
@@ -19,7 +19,7 @@ export interface Books {
 }
 
 /** Reads the books directly from the cluster. `eventId` is the event on the screen. */
-export type ReadBooks = (eventId: string | undefined) => Promise<Books>
+export type ReadBooks = (eventId: string | undefined) => Promise<MonkeyRecords>
 
 /** Opens a till's books. Ignores everything written before this call. */
 export async function openBooks(cluster: Connection, terminalId: string): Promise<ReadBooks> {
@@ -64,7 +64,7 @@ function idAt(ms: number): string {
   return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`
 }
 
-async function placesOf(cluster: Connection, eventId: string): Promise<Books['places']> {
+async function placesOf(cluster: Connection, eventId: string): Promise<MonkeyRecords['places']> {
   const [areas, claims] = [keyspace.area.prefix(eventId), keyspace.claim.prefix(eventId)]
   const [rooms, claimed] = await Promise.all([
     cluster.range(areas, prefixEnd(areas)),

@@ -1,8 +1,8 @@
-import type { Books } from './books'
+import type { MonkeyRecords } from './books'
 import type { Glance } from './glance'
 
 /** The part of a till's state that the rules check. */
-export interface Desk {
+export interface CounterState {
   typed: string
   byKey: Readonly<Record<string, number>>
   tickets: number
@@ -19,7 +19,7 @@ export interface Desk {
 /** Parses a displayed amount, such as `€1,234.50`, into cents. */
 export const minorOf = (sum: string): number => Number(sum.replace(/[^\d]/g, '') || 0)
 
-export function deskOf(glance: Glance, books: Books, terminalId: string): Desk {
+export function deskOf(glance: Glance, books: MonkeyRecords, terminalId: string): CounterState {
   const { text, fields, focus } = glance
   const field = fields.find(({ label }) => label === focus && label !== '')
   return {

@@ -1,7 +1,7 @@
 import { seededRandom } from '../../electron/services/demo/venue/random'
-import type { Fault } from './faults'
+import type { InjectedBug } from './faults'
 import { drawWalk } from './habits'
-import { inWords, type Press } from './press'
+import { inWords, type MonkeyInput } from './press'
 import { shorten } from './shorten'
 import { prepareVenue, type VenueOptions } from './venue'
 import type { Broken } from './walk'
@@ -11,23 +11,23 @@ export interface EveningOptions extends VenueOptions {
   /** No new walk starts after this time. */
   lastsMs: number
   /** Runs this one walk instead of random walks. */
-  only?: { show: string; presses: readonly Press[] } | undefined
+  only?: { show: string; presses: readonly MonkeyInput[] } | undefined
   /** The fault that was put back into this build. */
-  fault?: Fault | undefined
+  fault?: InjectedBug | undefined
   say(line: string): void
 }
 
-export interface Found extends Broken {
-  presses: readonly Press[]
+export interface MonkeyFailure extends Broken {
+  presses: readonly MonkeyInput[]
   words: string
 }
 
 export interface Evening {
   walks: number
   presses: number
-  found: Found | undefined
+  found: MonkeyFailure | undefined
   /** Findings that two retries did not reproduce. */
-  once: Found[]
+  once: MonkeyFailure[]
 }
 
 /** The shows that walks sell: numbered seats in several zones, and standing places. */
@@ -57,7 +57,7 @@ export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
       say(`broken: ${broken.how}`)
       const stopsAt = performance.now() + shortenMs
       let last = broken
-      const breaksAgain = async (shorter: readonly Press[]) => {
+      const breaksAgain = async (shorter: readonly MonkeyInput[]) => {
         const again = await venue.walk(show, shorter)
         if (again?.rule !== broken.rule) return false
         last = again

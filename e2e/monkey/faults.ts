@@ -7,7 +7,7 @@ import { join } from 'node:path'
 const project = join(import.meta.dirname, '..', '..')
 
 /** A fixed bug that can be put back: each edit has today's source text and the faulty text. */
-export interface Fault {
+export interface InjectedBug {
   tells: string
   /** The walk's finding must match this; another finding does not count. */
   foundAs: RegExp
@@ -16,7 +16,7 @@ export interface Fault {
   edits: readonly { file: string; now: string; was: string }[]
 }
 
-export const faults: Readonly<Record<string, Fault>> = {
+export const faults: Readonly<Record<string, InjectedBug>> = {
   'one-more-adult': {
     tells: 'one more adult is refused, because the transaction is larger than etcd takes',
     foundAs: /nothing is wrong with the cluster/,
@@ -125,7 +125,7 @@ export const faults: Readonly<Record<string, Fault>> = {
 }
 
 /** Returns the source with the fault in it. @throws Error unless the text to replace occurs exactly once */
-export async function withFault({ file, now, was }: Fault['edits'][number], root = project): Promise<string> {
+export async function withFault({ file, now, was }: InjectedBug['edits'][number], root = project): Promise<string> {
   const source = await readFile(join(root, file), 'utf8')
   const parts = source.split(now)
   if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} times: ${now}`)
@@ -133,7 +133,7 @@ export async function withFault({ file, now, was }: Fault['edits'][number], root
 }
 
 /** Builds a copy of the application with the fault in it. `hostScript` starts it. */
-export async function buildWith(fault: Fault): Promise<{ hostScript: string; remove(): Promise<void> }> {
+export async function buildWith(fault: InjectedBug): Promise<{ hostScript: string; remove(): Promise<void> }> {
   const copy = await mkdtemp(join(tmpdir(), 'box-office-fault-'))
   const parts = ['electron', 'shared', 'renderer', 'resources', 'package.json']
   const configurations = [

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 /** A field that takes text, as its label names it. */
-export interface Field {
+export interface VisibleField {
   label: string
   value: string
 }
@@ -26,7 +26,7 @@ export interface Glance {
   /** The words on each enabled button that names a key. */
   labels: Record<string, string>
   /** Every other field on the screen. */
-  fields: Field[]
+  fields: VisibleField[]
   /** The label of the focused field. */
   focus: string
   lastSale: string

@@ -1,6 +1,6 @@
 import type { Random } from '../../electron/services/demo/venue/random'
 import { firstNames, surnames } from './names'
-import { doesOf, type Press } from './press'
+import { doesOf, type MonkeyInput } from './press'
 
 /** The PIN of the venue's manager. */
 export const supervisorPin = '4711'
@@ -130,7 +130,7 @@ export interface WalkOptions {
 }
 
 /** Generates a random walk: the presses, the till for each, and whether the cashier waits for the screen. */
-export function drawWalk(random: Random, { tills, length, kills, favours }: WalkOptions): Press[] {
+export function drawWalk(random: Random, { tills, length, kills, favours }: WalkOptions): MonkeyInput[] {
   const favoured = habits.filter(({ does }) => does.join(' ').includes(favours ?? ''))
   if (favoured.length === 0) throw new Error(`no habit has ${favours}`)
   return Array.from({ length }, (_, place) => {

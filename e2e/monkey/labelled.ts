@@ -1,17 +1,17 @@
-import type { Judged } from './moment'
-import type { Press } from './press'
+import type { MonkeyTransition } from './moment'
+import type { MonkeyInput } from './press'
 import { eventSearch, palette } from './promised'
 
-const keyOf = ({ does }: Press) => ('key' in does ? does.key : undefined)
-const isWord = ({ does }: Press) => 'type' in does && /^\p{L}/u.test(does.type)
+const keyOf = ({ does }: MonkeyInput) => ('key' in does ? does.key : undefined)
+const isWord = ({ does }: MonkeyInput) => 'type' in does && /^\p{L}/u.test(does.type)
 
 /** Rule: money, places and trays change only after a key whose label said so. */
-export function needsItsKey(judged: Judged): string | undefined {
+export function needsItsKey(judged: MonkeyTransition): string | undefined {
   return byWord(judged) ?? byDeadKey(judged) ?? partsLost(judged) ?? digitsLeft(judged)
 }
 
 /** A word outside a field is a search. Neither it nor the Enter behind it books anything. */
-function byWord({ before, now, presses }: Judged): string | undefined {
+function byWord({ before, now, presses }: MonkeyTransition): string | undefined {
   const { focus } = before.glance
   const begunInSearch =
     [palette, eventSearch].includes(focus) || (focus === '' && presses[0] && isWord(presses[0]))
@@ -28,7 +28,7 @@ function byWord({ before, now, presses }: Judged): string | undefined {
 }
 
 /** A key that the screen offers as a way to pay must not leave the next Enter to take cash. */
-function byDeadKey({ before, now, presses }: Judged): string | undefined {
+function byDeadKey({ before, now, presses }: MonkeyTransition): string | undefined {
   const keys = presses.map(keyOf).join(' ')
   const label = before.glance.labels.F9
   if (!label || before.glance.parts > 0) return undefined
@@ -38,7 +38,7 @@ function byDeadKey({ before, now, presses }: Judged): string | undefined {
 }
 
 /** Only Esc, a click or the end of the sale takes the parts of a split away. */
-function partsLost({ before, now, presses }: Judged): string | undefined {
+function partsLost({ before, now, presses }: MonkeyTransition): string | undefined {
   const mayRemove = presses.some(
     press => !('type' in press.does) && !['Alt+v', 'Enter'].includes(keyOf(press) ?? ''),
   )
@@ -51,7 +51,7 @@ function partsLost({ before, now, presses }: Judged): string | undefined {
 }
 
 /** Digits end with their sale. */
-function digitsLeft({ before, now, presses }: Judged): string | undefined {
+function digitsLeft({ before, now, presses }: MonkeyTransition): string | undefined {
   const last = presses.at(-1)
   const isSold = now.desk.made > before.desk.made && now.desk.tickets === 0 && last && keyOf(last) === 'Enter'
   const isOneEnter = before.desk.tickets > 0 && presses.filter(press => keyOf(press) === 'Enter').length === 1

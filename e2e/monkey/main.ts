@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { launchLightBrowser } from '../drivers/browser-host'
 import { type Evening, monkeyEvening } from './evening'
-import { buildWith, type Fault, faults } from './faults'
+import { buildWith, type InjectedBug, faults } from './faults'
 import { pressesOf } from './press'
 
 const usage = `npm run restless -- [flags]
@@ -27,7 +27,7 @@ const say = (line: string) => process.stderr.write(`${line}\n`)
 const tell = (line: string) => process.stdout.write(`${line}\n`)
 const seed = Number(values.seed)
 
-async function evening(faulty?: { fault: Fault; hostScript: string }): Promise<Evening> {
+async function evening(faulty?: { fault: InjectedBug; hostScript: string }): Promise<Evening> {
   const browser = await launchLightBrowser()
   try {
     return await monkeyEvening({

@@ -1,23 +1,23 @@
-import type { Books } from './books'
-import type { Desk } from './desk'
+import type { MonkeyRecords } from './books'
+import type { CounterState } from './desk'
 import type { Glance } from './glance'
-import type { Press } from './press'
+import type { MonkeyInput } from './press'
 
 /** A till at one moment: its screen, the desk derived from it, and the cluster's data. */
-export interface Moment {
+export interface MonkeySnapshot {
   address: string
   glance: Glance
-  desk: Desk
-  books: Books
+  desk: CounterState
+  books: MonkeyRecords
 }
 
-export interface Judged {
-  before: Moment
-  now: Moment
+export interface MonkeyTransition {
+  before: MonkeySnapshot
+  now: MonkeySnapshot
   /** The presses between `before` and `now`. */
-  presses: readonly Press[]
+  presses: readonly MonkeyInput[]
   /** The desk that the screen promised for these presses; undefined if it cannot be predicted. */
-  promised: Desk | undefined
+  promised: CounterState | undefined
   /** A node died recently, so the till may report cluster trouble. */
   isShaken: boolean
 }

@@ -1,5 +1,5 @@
 /** One input by the cashier. */
-export interface Press {
+export interface MonkeyInput {
   /** The index of the till that gets the input. */
   at: number
   /**
@@ -33,7 +33,7 @@ const renamed = (chord: string, names: Record<string, string>) =>
     .map(part => names[part] ?? part)
     .join('+')
 
-function wordOf({ does }: Press): string {
+function wordOf({ does }: MonkeyInput): string {
   if ('key' in does) return renamed(does.key, printed)
   if ('type' in does) return `“${does.type}”`
   if ('click' in does) return `click:${does.click}`
@@ -44,7 +44,7 @@ function wordOf({ does }: Press): string {
  * Formats presses so that a person can repeat them. A dot means a look at the screen; presses with no dot between them
  * follow each other at once.
  */
-export function inWords(presses: readonly Press[]): string {
+export function inWords(presses: readonly MonkeyInput[]): string {
   const words: string[] = []
   for (const [n, press] of presses.entries()) {
     if (press.at !== (presses[n - 1]?.at ?? 0)) words.push(`till-${press.at + 1}:`)
@@ -55,7 +55,7 @@ export function inWords(presses: readonly Press[]): string {
 }
 
 /** One press, as `inWords` writes it. */
-export function doesOf(word: string): Press['does'] {
+export function doesOf(word: string): MonkeyInput['does'] {
   if (/^[“"]/.test(word)) return { type: word.slice(1, -1) }
   if (word.startsWith('scan:')) return { scan: word.slice('scan:'.length) }
   if (word.startsWith('click:')) return { click: word.slice('click:'.length) }
@@ -63,8 +63,8 @@ export function doesOf(word: string): Press['does'] {
 }
 
 /** Parses presses in the format of `inWords`. */
-export function pressesOf(words: string): Press[] {
-  const presses: Press[] = []
+export function pressesOf(words: string): MonkeyInput[] {
+  const presses: MonkeyInput[] = []
   let at = 0
   for (const [word] of words.matchAll(/“[^”]*”|"[^"]*"|\S+/g)) {
     const till = /^till-(\d+):$/.exec(word)

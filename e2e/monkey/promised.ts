@@ -1,6 +1,6 @@
-import { type Desk, minorOf } from './desk'
+import { type CounterState, minorOf } from './desk'
 import type { Glance } from './glance'
-import type { Press } from './press'
+import type { MonkeyInput } from './press'
 
 export const eventSearch = 'Search events'
 
@@ -42,7 +42,7 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
  * Predicts the desk after a press from what the screen promises; undefined if the screen promises nothing. `seen` is
  * the last look at the screen, which a quick cashier relies on.
  */
-export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | undefined {
+export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance): CounterState | undefined {
   // The form of a split takes digits and the ways to pay, wherever the focus is.
   if (seen.parts > 0 || (!desk.field && seen.fields.some(({ label }) => label === opens.F10)))
     return undefined
@@ -72,7 +72,7 @@ export function promised(desk: Desk, { does }: Press, seen: Glance): Desk | unde
   return undefined
 }
 
-function typedInto(desk: Desk, text: string): Desk | undefined {
+function typedInto(desk: CounterState, text: string): CounterState | undefined {
   const { field } = desk
   const most = field?.label === 'PIN' ? longestPin : undefined
   // Outside a field, a word is a search, and changes nothing else.
@@ -82,7 +82,7 @@ function typedInto(desk: Desk, text: string): Desk | undefined {
 }
 
 /** A key that is pressed twice repeats the first answer: it must never answer the next question. */
-function atCard(desk: Desk, key: string): Desk | undefined {
+function atCard(desk: CounterState, key: string): CounterState | undefined {
   const { card } = desk
   // The Enter that ends a search is no answer.
   if (key === 'Enter' && desk.field) return undefined
@@ -92,7 +92,7 @@ function atCard(desk: Desk, key: string): Desk | undefined {
   return undefined
 }
 
-function inField(desk: Desk, key: string): Desk | undefined {
+function inField(desk: CounterState, key: string): CounterState | undefined {
   const { field, made } = desk
   if (key.length === 1) return typedInto(desk, key)
   if (desk.byKey.F8) return undefined
@@ -100,7 +100,7 @@ function inField(desk: Desk, key: string): Desk | undefined {
   return { ...desk, ...none, field: undefined, made: made + 1 }
 }
 
-function priceKey(desk: Desk, key: string, priceMinor: number | undefined): Desk | undefined {
+function priceKey(desk: CounterState, key: string, priceMinor: number | undefined): CounterState | undefined {
   if (priceMinor === undefined) return undefined
   const isCount = /^\d{1,3}$/.test(desk.typed)
   const count = isCount ? Number(desk.typed) : 1
@@ -115,14 +115,14 @@ function priceKey(desk: Desk, key: string, priceMinor: number | undefined): Desk
   }
 }
 
-const withMore = (byKey: Desk['byKey'], key: string, count: number) =>
+const withMore = (byKey: CounterState['byKey'], key: string, count: number) =>
   Object.fromEntries(Object.entries({ ...byKey, [key]: (byKey[key] ?? 0) + count }).sort())
 
 /** The till ignores a character that would make the amount invalid. */
 const typedNext = (typed: string, key: string) =>
   /^\d{1,9}(\.\d{0,2})?$/.test(typed + key) ? typed + key : typed
 
-function soldForCash(desk: Desk): Desk | undefined {
+function soldForCash(desk: CounterState): CounterState | undefined {
   // A supervisor is asked about comps first.
   if (desk.byKey.F8) return undefined
   const { typed, totalMinor, tickets, made } = desk

@@ -1,13 +1,13 @@
 import { formatMoney } from '#shared/base/money'
 import type { Order } from '#shared/orders/order'
-import type { Desk } from './desk'
+import type { CounterState } from './desk'
 import { needsItsKey } from './labelled'
-import type { Judged } from './moment'
+import type { MonkeyTransition } from './moment'
 
 const money = (minor: number) => formatMoney(minor, 'EUR')
 
 /** The alert that explains why a press did nothing: a new alert, or any alert if the desk is unchanged. */
-function whyNot({ before, now }: Judged): string | undefined {
+function whyNot({ before, now }: MonkeyTransition): string | undefined {
   const { alerts } = now.glance
   const isSame = JSON.stringify(before.desk) === JSON.stringify(now.desk)
   return alerts.find(alert => isSame || !before.glance.alerts.includes(alert))
@@ -18,7 +18,7 @@ const blames =
   /did not accept|went wrong on this till|this till’s log|connection to the till|no confirmation was received|confirmation was lost|confirmed after a delay|connection was interrupted|sale was interrupted|may or may not have gone through/i
 
 /** Rule: a key does what its label promises, or an alert explains why not. */
-function keepsPromise(judged: Judged): string | undefined {
+function keepsPromise(judged: MonkeyTransition): string | undefined {
   const { before, now, promised, isShaken } = judged
   const sentence = whyNot(judged)
   if (sentence && blames.test(sentence) && !isShaken)
@@ -34,7 +34,7 @@ function keepsPromise(judged: Judged): string | undefined {
     now.desk.card === 'none'
   )
     return undefined
-  const different = (Object.keys(promised) as (keyof Desk)[]).filter(
+  const different = (Object.keys(promised) as (keyof CounterState)[]).filter(
     part => JSON.stringify(promised[part]) !== JSON.stringify(now.desk[part]),
   )
   if (different.length === 0) return undefined
@@ -47,7 +47,7 @@ function keepsPromise(judged: Judged): string | undefined {
 }
 
 /** Rule: typed text ends up in the intended field or nowhere, never in another field. */
-function keepsWords({ before, now, presses, promised }: Judged): string | undefined {
+function keepsWords({ before, now, presses, promised }: MonkeyTransition): string | undefined {
   const texts = presses.flatMap(({ does }) => ('type' in does ? [does.type] : []))
   for (const text of texts) {
     const end = text.slice(-3)
@@ -62,7 +62,7 @@ function keepsWords({ before, now, presses, promised }: Judged): string | undefi
 }
 
 /** Basket, sum, banner and map agree with the cluster. */
-function agrees({ now: { glance, desk, books } }: Judged): string | undefined {
+function agrees({ now: { glance, desk, books } }: MonkeyTransition): string | undefined {
   const { held, orders } = books
   if (glance.areSeats && desk.card === 'none' && glance.tickets !== held.tickets)
     return `the basket shows ${glance.tickets} seats, and the cluster holds ${held.tickets}`
@@ -100,7 +100,7 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
 }
 
 /** Rule: cash enters or leaves the drawer only as the screen said, and with any approval that it needs. */
-function countsMoney({ before, now, presses }: Judged): string | undefined {
+function countsMoney({ before, now, presses }: MonkeyTransition): string | undefined {
   const { orders, steps, cashMinor } = now.books
   const done = steps.slice(before.books.steps.length)
   for (const { action, about, approvedBy } of done) {

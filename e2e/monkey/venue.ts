@@ -6,12 +6,12 @@ import { eveningShiftMs } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { nodePids } from '../drivers/nodes'
 import { setPin } from '../drivers/supervisor'
-import { type Till, type TillOptions, temporaryDataDir } from '../drivers/till'
+import { type TillDriver, type TillDriverOptions, temporaryDataDir } from '../drivers/till'
 import { openCounter } from '../pages/counter-page'
 import { openBooks } from './books'
 import { supervisorPin } from './habits'
-import type { Press } from './press'
-import { type Broken, type Counter, walk } from './walk'
+import type { MonkeyInput } from './press'
+import { type Broken, type MonkeyCounter, walk } from './walk'
 
 export interface VenueOptions {
   browser: Browser
@@ -27,7 +27,7 @@ export interface VenueOptions {
  * free, so the same keys would not reproduce them after earlier walks have sold those seats.
  */
 export async function prepareVenue({ browser, tills, kills, hostScript }: VenueOptions) {
-  const start = (dataDir: string, options?: TillOptions) =>
+  const start = (dataDir: string, options?: TillDriverOptions) =>
     startBrowserTill(browser, dataDir, { hostScript, clockShiftMs: eveningShiftMs, ...options })
   const [own, other, untouched] = await Promise.all([
     temporaryDataDir(),
@@ -38,14 +38,14 @@ export async function prepareVenue({ browser, tills, kills, hostScript }: VenueO
   await setPin(founder, supervisorPin).finally(founder.stop)
   await cp(own.dataDir, untouched.dataDir, { recursive: true })
   return {
-    async walk(show: string, presses: readonly Press[]): Promise<Broken | undefined> {
+    async walk(show: string, presses: readonly MonkeyInput[]): Promise<Broken | undefined> {
       await Promise.all([own.remove(), other.remove()])
       await cp(untouched.dataDir, own.dataDir, { recursive: true })
       const first = await start(own.dataDir)
       const { endpoints } = first
       const started = [first]
       const cluster = connectTo(endpoints)
-      let counters: Counter[] = []
+      let counters: MonkeyCounter[] = []
       let diedAt = Number.NEGATIVE_INFINITY
       const killNode = async () => {
         const [pid] = await nodePids(own.dataDir)
@@ -66,7 +66,7 @@ export async function prepareVenue({ browser, tills, kills, hostScript }: VenueO
   }
 }
 
-async function counterAt(till: Till, show: string, cluster: Connection): Promise<Counter> {
+async function counterAt(till: TillDriver, show: string, cluster: Connection): Promise<MonkeyCounter> {
   const counter = await openCounter(till)
   // Searches first, because only the visible rows of a long list can be clicked.
   await expect(async () => {

@@ -3,13 +3,13 @@ import { scan } from '../drivers/scanner'
 import type { ReadBooks } from './books'
 import { deskOf } from './desk'
 import { glanceAt } from './glance'
-import type { Moment } from './moment'
-import { lastSale, type Press } from './press'
+import type { MonkeySnapshot } from './moment'
+import { lastSale, type MonkeyInput } from './press'
 import { palette, promised } from './promised'
 import { rules } from './rules'
 
 /** A till's window with a cashier signed in, and its books. */
-export interface Counter {
+export interface MonkeyCounter {
   page: Page
   terminalId: string
   readBooks: ReadBooks
@@ -24,7 +24,7 @@ export interface Broken {
 }
 
 export interface Walking {
-  counters: readonly Counter[]
+  counters: readonly MonkeyCounter[]
   /** Ends a node of the cluster; it comes back by itself. */
   killNode(): Promise<void>
   /** When the last node died, by `performance.now()`. */
@@ -43,7 +43,7 @@ const stillMs = 130
 const shakenMs = 15_000
 
 /** Does these presses, and checks the rules at each look at the screen. @returns the first rule that is broken */
-export async function walk(walking: Walking, presses: readonly Press[]): Promise<Broken | undefined> {
+export async function walk(walking: Walking, presses: readonly MonkeyInput[]): Promise<Broken | undefined> {
   const last = await Promise.all(walking.counters.map(momentOf))
   let begun = 0
   for (const [n, press] of presses.entries()) {
@@ -66,7 +66,7 @@ export async function walk(walking: Walking, presses: readonly Press[]): Promise
   return undefined
 }
 
-async function momentOf({ page, terminalId, readBooks }: Counter): Promise<Moment> {
+async function momentOf({ page, terminalId, readBooks }: MonkeyCounter): Promise<MonkeySnapshot> {
   const glance = await glanceAt(page)
   const eventId = /#\/counter\/([^/?]+)/.exec(page.url())?.[1]
   const books = await readBooks(eventId && decodeURIComponent(eventId))
@@ -74,7 +74,7 @@ async function momentOf({ page, terminalId, readBooks }: Counter): Promise<Momen
 }
 
 /** On a busy machine a screen can open after the look that waited for it. Its own search then rightly gets the next word. */
-const hasArrived = (before: Moment, now: Moment) =>
+const hasArrived = (before: MonkeySnapshot, now: MonkeySnapshot) =>
   before.address === now.address &&
   !now.address.includes('#/counter') &&
   !before.desk.field &&
@@ -84,10 +84,10 @@ const hasArrived = (before: Moment, now: Moment) =>
 /** Polls until the page has settled and keeps every rule. Reports a rule that is still broken at the end. */
 async function settled(
   walking: Walking,
-  done: { counter: Counter; before: Moment; presses: readonly Press[] },
-): Promise<{ now: Moment; broken?: Omit<Broken, 'after'> }> {
+  done: { counter: MonkeyCounter; before: MonkeySnapshot; presses: readonly MonkeyInput[] },
+): Promise<{ now: MonkeySnapshot; broken?: Omit<Broken, 'after'> }> {
   const { counter, before, presses } = done
-  const expected = presses.reduce<Moment['desk'] | undefined>(
+  const expected = presses.reduce<MonkeySnapshot['desk'] | undefined>(
     (desk, press) => desk && promised(desk, press, before.glance),
     before.desk,
   )
@@ -121,7 +121,7 @@ async function settled(
   }
 }
 
-async function perform({ counters, killNode }: Walking, { at, does }: Press): Promise<void> {
+async function perform({ counters, killNode }: Walking, { at, does }: MonkeyInput): Promise<void> {
   const page = counters[at]?.page
   if (!page) throw new Error(`there is no till ${at + 1}`)
   // The rules cannot tell from the screen whether the till will take a hasty Enter for a slip, so Shift rules that out.

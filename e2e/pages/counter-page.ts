@@ -1,12 +1,12 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import type { Till, WindowOptions } from '../drivers/till'
+import type { TillDriver, TillWindowOptions } from '../drivers/till'
 import { type DemoRole, SignInPage } from './sign-in-page'
 
 /** A further window of `till`, with somebody of the demo venue signed in. */
 export async function openCounter(
-  till: Till,
+  till: TillDriver,
   role: DemoRole = 'cashier',
-  options?: WindowOptions,
+  options?: TillWindowOptions,
 ): Promise<CounterPage> {
   const page = await till.openWindow(options)
   await new SignInPage(page).signInAs(role)

@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { csvOf } from '#shared/halls/files/own/write-csv'
 import type { HallPlan } from '#shared/halls/plan'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { SignInPage } from './sign-in-page'
 
-export interface Spot {
+export interface EditorPoint {
   x: number
   y: number
 }
@@ -47,12 +47,12 @@ export class HallEditorPage {
   }
 
   /** Where a seat of the cursor's row is in the window. */
-  async spotOf(label: string): Promise<Spot> {
+  async spotOf(label: string): Promise<EditorPoint> {
     const { x = 0, y = 0, width = 0, height = 0 } = (await this.seat(label).boundingBox()) ?? {}
     return { x: x + width / 2, y: y + height / 2 }
   }
 
-  async drag(from: Spot, to: Spot): Promise<void> {
+  async drag(from: EditorPoint, to: EditorPoint): Promise<void> {
     const { mouse } = this.page
     await mouse.move(from.x, from.y)
     await mouse.down()
@@ -72,7 +72,7 @@ export class HallEditorPage {
 }
 
 /** Opens the editor on the empty plan of a new hall, in a window of a till with the demo. */
-export async function openNewHall(till: Till, name: string): Promise<HallEditorPage> {
+export async function openNewHall(till: TillDriver, name: string): Promise<HallEditorPage> {
   const page = await till.openWindow()
   // The map then moves at once, so that a seat is where it was just seen.
   await page.emulateMedia({ reducedMotion: 'reduce' })

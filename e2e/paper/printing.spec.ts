@@ -1,5 +1,5 @@
 import { type FakePrinter, startFakePrinter } from '../../electron/tools/testing/fake-printer/index'
-import type { Till } from '../drivers/till'
+import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, journey } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
@@ -8,7 +8,7 @@ import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 /** A cashier's counter at a till that prints tickets on `printer`. */
-async function counterThatPrints(till: Till, printer: FakePrinter): Promise<CounterPage> {
+async function counterThatPrints(till: TillDriver, printer: FakePrinter): Promise<CounterPage> {
   const office = await till.openWindow()
   await new SignInPage(office).signInAs('manager')
   const settings = new SettingsPage(office)

@@ -1,4 +1,4 @@
-import { type CommandName, keyTable } from '../../renderer/features/selling/keys/key-table'
+import { type KeyCommandName, keyTable } from '../../renderer/features/selling/keys/key-table'
 import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
@@ -7,13 +7,13 @@ const seated = 'The Salt Road'
 const standing = 'Night Freight' // its eight prices, F1 to F8
 const prices = ['€16.00', '€8.00', '€13.00', '€12.00', '€13.00', '€14.00', '€0.00', '€0.00']
 
-interface Desk {
+interface KeyboardCounter {
   counter: CounterPage
   press(...keys: string[]): Promise<void>
 }
 
-const held = ({ counter }: Desk, count: number) => expect.poll(() => counter.seatsHeld()).toHaveLength(count)
-const form = ({ counter }: Desk, label: string) => expect(counter.page.getByLabel(label)).toBeVisible()
+const held = ({ counter }: KeyboardCounter, count: number) => expect.poll(() => counter.seatsHeld()).toHaveLength(count)
+const form = ({ counter }: KeyboardCounter, label: string) => expect(counter.page.getByLabel(label)).toBeVisible()
 
 /** Tested elsewhere: they need a printer that is off (printing.spec), an edited event (odd-keys.spec), articles (goods.spec), a full house (waiting.spec) or a manager (house-seats.spec). */
 const elsewhere = [
@@ -29,7 +29,7 @@ const elsewhere = [
 ] as const
 
 /** A check for each command of the key table. Each starts with two seats in the basket unless it needs others. */
-const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk) => Promise<void>> = {
+const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: KeyboardCounter) => Promise<void>> = {
   async price({ counter, press }) {
     await counter.openEvent(standing)
     for (const [at, price] of prices.entries()) {
@@ -263,7 +263,7 @@ test('every key of the sheet does what the sheet says, in one window, one after 
   counter,
 }) => {
   test.slow()
-  const desk: Desk = {
+  const desk: KeyboardCounter = {
     counter,
     async press(...keys) {
       for (const key of keys) await counter.page.keyboard.press(key)

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import type { Posting } from '#shared/drawers/posting'
 import {
   ClusterFailure,
@@ -26,13 +26,13 @@ export interface SequencesSnapshot {
 }
 
 /** Numbers that people have on paper. */
-export type LastNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvoice', number>
+export type LastSequenceNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvoice', number>
 
 /** How far a terminal's audit trail has come: the number of its last record, and the hash that closes it. */
 export type TrailMark = Pick<Sequences, 'lastAudit' | 'auditHash'>
 
 /** What one audit record says. `subject` is the key it is about. */
-export type Entry = { actor: string; subject: string; posting?: Posting | undefined } & Action
+export type AuditLogEntry = { actor: string; subject: string; posting?: Posting | undefined } & AuditAction
 
 /** Who does something, as the audit trail names people. */
 export interface Actor {
@@ -56,9 +56,9 @@ export interface AuditLog {
    */
   latest(): Promise<SequencesSnapshot>
   /** Takes the last numbers and the end of the audit trail from the terminal's journal. */
-  goOnAfter(numbers: LastNumbers, mark?: TrailMark): void
+  goOnAfter(numbers: LastSequenceNumbers, mark?: TrailMark): void
   /** Returns the writes for `entry` and the ledger, and the resulting ledger. `moved` already has the new numbers. */
-  record(moved: Sequences, entry: Entry): { ops: Op[]; sequences: Sequences; record: AuditRecord }
+  record(moved: Sequences, entry: AuditLogEntry): { ops: Op[]; sequences: Sequences; record: AuditRecord }
   /** Where the trail ends, as long as that is certain. */
   readonly mark: TrailMark | undefined
   /** A transaction that wrote `ledger` was carried out at `revision`. */
@@ -91,15 +91,15 @@ export interface AdministrativeStep {
   failure?: readonly Op[]
   /** What else changes in this terminal's ledger. */
   sequences?: Partial<Sequences>
-  entry: Entry
+  entry: AuditLogEntry
   /** Further audit records of the same step. They get the numbers after that of `entry`. */
-  moreEntries?: readonly Entry[]
+  moreEntries?: readonly AuditLogEntry[]
 }
 
 /** `repeated`: the step had been carried out before, under its `operationId`, and nothing was done now. */
 export type Administered = TxnResult & { repeated?: true }
 
-interface Planned {
+interface PlannedAuditWrite {
   txn: Txn
   record: AuditRecord
   /** The ledger after the transaction. */
@@ -124,7 +124,7 @@ export function createAuditLog(options: {
   const key = keyspace.ledger.key(terminalId)
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   let current: SequencesSnapshot | undefined
-  let given: LastNumbers = { lastOrder: 0, lastReceipt: 0, lastInvoice: 0 }
+  let given: LastSequenceNumbers = { lastOrder: 0, lastReceipt: 0, lastInvoice: 0 }
   /** The last confirmed end of the trail. Only this terminal writes the trail, so a missing record means data loss. */
   let reached: TrailMark | undefined
   /** The ledger revision that an unanswered administrative message compares. A copy of it may still succeed. */
@@ -197,7 +197,7 @@ export function createAuditLog(options: {
       }),
     async administerInTurn(step) {
       /** The transaction that was sent, and the ledger that it compares. Every retry is identical. */
-      let sent: (Planned & { latest: SequencesSnapshot }) | undefined
+      let sent: (PlannedAuditWrite & { latest: SequencesSnapshot }) | undefined
       let lost: ClusterFailure | undefined
       let unanswered = 0
       for (let plans = 0; ; ) {
@@ -243,7 +243,7 @@ export function createAuditLog(options: {
     },
   }
 
-  function planned(latest: SequencesSnapshot, step: AdministrativeStep): Planned {
+  function planned(latest: SequencesSnapshot, step: AdministrativeStep): PlannedAuditWrite {
     const { operationId, compare, success, failure = [], entry } = step
     let { ops, sequences, record } = auditLog.record({ ...latest.sequences, ...step.sequences }, entry)
     for (const more of step.moreEntries ?? []) {
@@ -297,7 +297,7 @@ export function createAuditLog(options: {
    * @throws ClusterFailure
    */
   async function goOn(
-    numbers: LastNumbers,
+    numbers: LastSequenceNumbers,
     { sequences: before, modRevision }: SequencesSnapshot,
   ): Promise<void> {
     const { ops, sequences } = auditLog.record(
@@ -325,7 +325,7 @@ export function createAuditLog(options: {
   return auditLog
 }
 
-function highest(...all: readonly Pick<Sequences, keyof LastNumbers>[]): LastNumbers {
-  const of = (name: keyof LastNumbers) => Math.max(...all.map(one => one[name] ?? 0))
+function highest(...all: readonly Pick<Sequences, keyof LastSequenceNumbers>[]): LastSequenceNumbers {
+  const of = (name: keyof LastSequenceNumbers) => Math.max(...all.map(one => one[name] ?? 0))
   return { lastOrder: of('lastOrder'), lastReceipt: of('lastReceipt'), lastInvoice: of('lastInvoice') }
 }

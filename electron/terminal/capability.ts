@@ -1,5 +1,5 @@
 import type { BackgroundJob } from '../cluster/background-job'
-import type { Patience } from './patience'
+import type { ClusterRetry } from './patience'
 import type { Running } from './running'
 import type { TerminalParts } from './uses'
 
@@ -17,7 +17,7 @@ export interface Terminal extends TerminalParts {
   running: Running
   /** Aborts when the terminal ends. */
   signal: AbortSignal
-  patience: Patience
+  patience: ClusterRetry
 }
 
 /** What a capability does in the core. Each has one such declaration, in the `index.ts` of its service. */

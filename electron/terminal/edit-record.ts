@@ -1,6 +1,6 @@
 import type { Message } from '#shared/base/message'
 import type { Thing } from '#shared/base/refusals'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { englishOf } from '#shared/languages/coded'
 import type { Compare, Connection, KeyValue, Op } from '../cluster/etcd/model'
@@ -13,7 +13,7 @@ export interface EditOptions {
 }
 
 /** Which record is edited, and by whom. */
-interface Edit<Value> {
+interface RecordEdit<Value> {
   kind: { edit(kv: KeyValue): Value; encode(value: NoInfer<Value>): string }
   key: string
   by: Actor
@@ -27,9 +27,9 @@ interface Edit<Value> {
  * What becomes of the record. `undefined` as its value removes it. Without an action nothing is written, unless it is
  * `unrecorded`.
  */
-export type Change<Value> = { value: Value } & ({ action?: never; unrecorded?: true } | (Action & Besides))
+export type RecordChange<Value> = { value: Value } & ({ action?: never; unrecorded?: true } | (AuditAction & EditExtras))
 
-interface Besides {
+interface EditExtras {
   /** What else must hold. */
   compare?: readonly Compare[]
   /** What else the transaction writes. */
@@ -49,8 +49,8 @@ export const editTries = 8
  */
 export async function editRecord<Value, Next extends Value | undefined>(
   { connection, auditLog }: EditOptions,
-  { kind, key, by, what, operationId }: Edit<Value>,
-  change: (now: Value | undefined) => Change<Next> | Promise<Change<Next>>,
+  { kind, key, by, what, operationId }: RecordEdit<Value>,
+  change: (now: Value | undefined) => RecordChange<Next> | Promise<RecordChange<Next>>,
 ): Promise<Value | Next> {
   const standing = async () => kind.edit(found(await connection.get(key), 'record', englishOf(what)))
   for (let tries = 0; tries < editTries; tries++) {

@@ -13,7 +13,7 @@ import {
 } from '../data/keyspace'
 import { type Clock, instantOf } from '../platform/clock'
 import { readFormatVersion } from './format-version'
-import type { Kept } from './kept'
+import type { PersistedValue } from './kept'
 import { isUnanswered } from './refusing'
 import type { Uses } from './uses'
 
@@ -27,7 +27,7 @@ type DataFolder = Pick<StoredTerminal, 'folder' | 'folderId' | 'hostedBy'>
 
 /** Where a terminal keeps its own id. */
 export interface TerminalFolder extends DataFolder {
-  id: Kept<string>
+  id: PersistedValue<string>
 }
 
 /**

@@ -18,7 +18,7 @@ import { openSmallVenue, smallVenue } from '../tools/testing/venue'
 import { keepPresence } from './presence'
 import { createStatusBoard } from './status'
 
-type Phase = TerminalStatus['phase']
+type ObservedPhase = TerminalStatus['phase']
 
 /** A till that sells on this cluster and reports the status that its screens would show. */
 async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
@@ -29,7 +29,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const { connection, replica } = till
   const health = watchHealth({ connection, nameOf: endpoint => endpoint })
   const status = createStatusBoard(systemClock)
-  const shown = new Set<Phase>()
+  const shown = new Set<ObservedPhase>()
   const look = () => void shown.add(status.current.phase)
   const presence = await keepPresence({
     connection,
@@ -66,7 +66,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
       sold.push(sale.orderId)
     },
     /** Resolves with how long it took until one of these is shown. */
-    async shows(...phases: Phase[]): Promise<number> {
+    async shows(...phases: ObservedPhase[]): Promise<number> {
       const begun = performance.now()
       await vi.waitFor(() => expect(phases).toContain(status.current.phase), {
         timeout: 20_000,
@@ -166,7 +166,7 @@ async function startWays(cluster: TestCluster) {
 }
 
 describe('a till stops with the right word within three seconds, and goes on by itself', () => {
-  const stopped: [string, Phase, (cluster: TestCluster, ways: FaultProxy[]) => Promise<() => unknown>][] = [
+  const stopped: [string, ObservedPhase, (cluster: TestCluster, ways: FaultProxy[]) => Promise<() => unknown>][] = [
     [
       'two of three nodes freeze',
       'no-quorum',

@@ -1,5 +1,5 @@
 /** One value of this terminal that outlives its process. */
-export interface Kept<T> {
+export interface PersistedValue<T> {
   /** Undefined where nothing was kept yet. */
   read(): Promise<T | undefined>
   write(value: T): Promise<void>

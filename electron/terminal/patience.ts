@@ -15,19 +15,19 @@ export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Prom
 }
 
 /** How a terminal's start deals with a cluster that does not answer, or takes no changes. */
-export interface Patience {
+export interface ClusterRetry {
   untilReached<T>(work: () => Promise<T>): Promise<T>
   untilReachedOrMended(work: () => Promise<void>): Promise<void>
 }
 
 /** For a terminal whose start somebody is watching: it waits, and says so. */
-export const patient = (options: { status: StatusBoard; signal: AbortSignal; log: Log }): Patience => ({
+export const patient = (options: { status: StatusBoard; signal: AbortSignal; log: Log }): ClusterRetry => ({
   untilReached: work => untilReached(work, options),
   untilReachedOrMended: work => untilReachedOrMended(work, options),
 })
 
 /** For a terminal whose start fails with the cluster. Whoever needs it starts it again. */
-export const impatient: Patience = { untilReached: work => work(), untilReachedOrMended: work => work() }
+export const impatient: ClusterRetry = { untilReached: work => work(), untilReachedOrMended: work => work() }
 
 /** Tries again for as long as the cluster does not answer: a till may be switched on before the machines it uses. */
 function untilReached<T>(

@@ -5,7 +5,7 @@ import { put, unchanged } from '../cluster/etcd/txn'
 import { keyspace, releaseFormatVersion } from '../data/keyspace'
 import { instantOf } from '../platform/clock'
 import { claimPresence, untilNobodyElse } from './enrol'
-import type { Kept } from './kept'
+import type { PersistedValue } from './kept'
 import type { Uses } from './uses'
 
 /** A till that is silent for this long is taken for gone. */
@@ -29,7 +29,7 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
   /** The id of this run of the terminal. It stays the same across retries. */
   life?: string
   /** The id of the previous run. */
-  lastLife: Kept<string>
+  lastLife: PersistedValue<string>
   /** This application runs the nodes. */
   runsNodes?(): boolean
   version?: string

@@ -5,18 +5,18 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { keptIn } from '../cluster/data-folder'
 import { ClusterFailure } from '../cluster/etcd/model'
 import { quietLog as log } from '../tools/testing/log'
-import type { AuditLog, Entry } from './audit-log'
+import type { AuditLog, AuditLogEntry } from './audit-log'
 import { recordLater, recordWhatWaits } from './record-later'
 
-const entry = { actor: 'ines', action: 'cluster-make-room', subject: 'terminal:T01' } as Entry
+const entry = { actor: 'ines', action: 'cluster-make-room', subject: 'terminal:T01' } as AuditLogEntry
 const full = new ClusterFailure('refused', 'database space exceeded', 'no-space')
 
 /** A till whose cluster fails in these ways, one after another, and then takes records. */
 async function tillWith(...failures: ClusterFailure[]) {
   const ownDir = await mkdtemp(join(tmpdir(), 'record-later-'))
   onTestFinished(() => rm(ownDir, { recursive: true, force: true, maxRetries: 5 }))
-  const written: Entry[] = []
-  const administer = async (step: { entry: Entry }) => {
+  const written: AuditLogEntry[] = []
+  const administer = async (step: { entry: AuditLogEntry }) => {
     const failure = failures.shift()
     if (failure) throw failure
     written.push(step.entry)

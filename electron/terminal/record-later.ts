@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { untilAnswered } from '../cluster/etcd/until-answered'
-import type { Entry } from './audit-log'
+import type { AuditLogEntry } from './audit-log'
 import type { KeptEach } from './kept'
 import type { Uses } from './uses'
 
@@ -12,7 +12,7 @@ export interface RecordsLater extends Uses<'auditLog' | 'log'> {
  * Writes an audit record in the background, for actions that must also work while the cluster is full or has no quorum.
  * A record that has to wait is kept on disk, so that it outlasts a restart.
  */
-export function recordLater(terminal: RecordsLater, entry: Entry, againMs = 2_000): void {
+export function recordLater(terminal: RecordsLater, entry: AuditLogEntry, againMs = 2_000): void {
   void record(terminal, newId(), entry, againMs)
 }
 
@@ -21,11 +21,11 @@ export async function recordWhatWaits(terminal: RecordsLater): Promise<void> {
   const { waitingRecords } = terminal
   for (const operationId of await waitingRecords.ids()) {
     const entry = await waitingRecords.read(operationId).catch(error => missing(terminal, error))
-    if (entry) void record(terminal, operationId, entry as Entry)
+    if (entry) void record(terminal, operationId, entry as AuditLogEntry)
   }
 }
 
-async function record(terminal: RecordsLater, operationId: string, entry: Entry, againMs = 2_000) {
+async function record(terminal: RecordsLater, operationId: string, entry: AuditLogEntry, againMs = 2_000) {
   const { auditLog, waitingRecords } = terminal
   let isKept: Promise<boolean> | undefined
   const onWait = () => {

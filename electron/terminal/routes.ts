@@ -12,16 +12,16 @@ export interface Caller extends SessionUser {
  * A method for each procedure of a domain. It is like that of `Service`, but may return at once, and gets two more
  * arguments: a signal that aborts when the page leaves, and a way to learn who asks.
  */
-export type Served<D extends Domain, By = Caller> = {
+export type DomainRoutes<D extends Domain, By = Caller> = {
   [Name in ProcedureName<D>]: Service<D, Name, By>[Name] extends (
     ...given: infer Given
   ) => Promise<infer Said>
     ? (
         ...given: [...Given, signal: AbortSignal | undefined, asker: () => SessionUser]
-      ) => Sent<Said> | Promise<Sent<Said>>
+      ) => RouteOutput<Said> | Promise<RouteOutput<Said>>
     : never
 }
-type Sent<Said> = Said extends AsyncIterable<infer Item> ? AsyncIterable<Item> : Said
+type RouteOutput<Said> = Said extends AsyncIterable<infer Item> ? AsyncIterable<Item> : Said
 
 /** The methods that serve these domains of the contract. The router passes each call on to the method of its name. */
-export type Routes<Domains extends Domain> = { [D in Domains]: Served<D> }
+export type Routes<Domains extends Domain> = { [D in Domains]: DomainRoutes<D> }

@@ -8,19 +8,19 @@ type Flat<List> = List extends readonly [infer Floor extends readonly unknown[],
   ? [...Floor, ...Flat<Above>]
   : []
 
-type Add<List, Kind, Has> = List extends readonly [
+type AddCapabilities<List, Kind, Has> = List extends readonly [
   Capability<infer Needs, infer Gives, infer Routes, infer AlsoIn>,
   ...infer Rest,
 ]
   ? Kind extends AlsoIn | 'counter'
     ? Has extends Needs
-      ? Add<Rest, Kind, Has & Gives & { routes: Routes }>
+      ? AddCapabilities<Rest, Kind, Has & Gives & { routes: Routes }>
       : { startsBeforeWhatItNeeds: Exclude<keyof Needs, keyof Has> }
-    : Add<Rest, Kind, Has>
+    : AddCapabilities<Rest, Kind, Has>
   : Has
 
 /** A terminal with the services and routes of its capabilities. It is an error's name if one stands too low. */
-export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = Add<
+export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = AddCapabilities<
   Flat<List>,
   Kind,
   Base & { backgroundJobs: readonly BackgroundJob[] }

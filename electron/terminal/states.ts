@@ -1,8 +1,8 @@
-import type { Told } from '../data/replica'
+import type { ObservableState } from '../data/replica'
 
 /** Yields the whole state now and after each change, until `signal` aborts. */
 export async function* statesOf<T>(
-  of: Told<T>,
+  of: ObservableState<T>,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<T, void, void> {
   while (!signal?.aborted) {

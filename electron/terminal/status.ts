@@ -4,7 +4,7 @@ import { type DiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { majorityOf } from '#shared/cluster/quorum'
 import { coded } from '#shared/languages/coded'
-import type { HealthWatch, Node } from '../cluster/etcd/health'
+import type { HealthWatch, MonitoredNode } from '../cluster/etcd/health'
 import { Feed, type Replica, type ReplicaState } from '../data/replica'
 import type { Clock } from '../platform/clock'
 import { platform } from '../platform/os'
@@ -83,7 +83,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
 
   /** When selling stopped, if it has not resumed since. The reason may have changed meanwhile. */
   let stoppedAt: string | undefined
-  const begin = (phase: Phase): string => {
+  const begin = (phase: TerminalPhase): string => {
     const now = new Date(clock.now()).toISOString()
     if (phase === 'selling') stoppedAt = undefined
     if (!stoppedPhases.includes(phase)) return now
@@ -231,7 +231,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   }
 }
 
-type Phase = TerminalStatus['phase']
+type TerminalPhase = TerminalStatus['phase']
 
 /** What a till can do now, the worst first. */
 function phaseOf(
@@ -239,7 +239,7 @@ function phaseOf(
   failing: (Failing & { times: number }) | undefined,
   silent: number,
   stale: boolean,
-): Phase {
+): TerminalPhase {
   if (quorum === 'lost') return 'no-quorum'
   if (failing?.failure.reason === 'no-space') return 'full'
   if (failing?.failure.reason === 'corrupt') return 'corrupt'
@@ -251,7 +251,7 @@ function phaseOf(
 }
 
 /** Leaves out a node that has no vote or cannot be asked from here: selling does not depend on its answer. */
-function nodeOf({ name, endpoint, votes, status, findings }: Node): TerminalStatus['nodes'] {
+function nodeOf({ name, endpoint, votes, status, findings }: MonitoredNode): TerminalStatus['nodes'] {
   if (endpoint === undefined || !status || !votes) return []
   if (!status.answers) return [{ name, endpoint, answers: false, leader: false, problem: status.problem }]
   const { leader = false, version } = status

@@ -1,13 +1,13 @@
 import { keyspace, type StoredTerminal } from '../data/keyspace'
 import type { Actor } from './audit-log'
-import { type Change, type EditOptions, editRecord, found } from './edit-record'
+import { type RecordChange, type EditOptions, editRecord, found } from './edit-record'
 
 /** Edits the permanent record of a till. @throws Refusal `NOT_FOUND`, and as `editRecord` does */
 export function editTill(
   options: EditOptions,
   by: Actor,
   { operationId, terminalId }: { operationId?: string; terminalId: string },
-  change: (till: StoredTerminal) => Change<StoredTerminal> | Promise<Change<StoredTerminal>>,
+  change: (till: StoredTerminal) => RecordChange<StoredTerminal> | Promise<RecordChange<StoredTerminal>>,
 ): Promise<StoredTerminal> {
   const kind = keyspace.terminal
   const edit = { kind, key: kind.key(terminalId), by, what: terminalId, operationId }

@@ -1,7 +1,7 @@
-import { type Commands, installedCommands } from '../hosts/cli/run'
+import { type CliCommands, installedCommands } from '../hosts/cli/run'
 
 /** A checkout has two more commands than an installed package. They serve developers and need the sources. */
-export const checkoutCommands: Commands = {
+export const checkoutCommands: CliCommands = {
   ...installedCommands,
   bench: {
     summary: 'measures performance against raw etcd operations',

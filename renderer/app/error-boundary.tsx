@@ -2,7 +2,7 @@ import { Component, type ReactNode } from 'react'
 import { Button } from '../ui/button'
 import { appText } from '../ui/text'
 
-interface State {
+interface ErrorBoundaryState {
   error: Error | undefined
 }
 
@@ -10,10 +10,10 @@ interface State {
  * Confines a crash to its screen, so that the rest of the page keeps working. Reopening the screen reloads the page,
  * because the screen's script may be missing after an update of the application. The basket survives the reload.
  */
-export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
-  override state: State = { error: undefined }
+export class ErrorBoundary extends Component<{ children: ReactNode }, ErrorBoundaryState> {
+  override state: ErrorBoundaryState = { error: undefined }
 
-  static getDerivedStateFromError(error: unknown): State {
+  static getDerivedStateFromError(error: unknown): ErrorBoundaryState {
     return { error: error instanceof Error ? error : new Error(String(error)) }
   }
 

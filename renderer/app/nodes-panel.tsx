@@ -1,7 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { warningsOf } from '../features/cluster/alerts/warnings'
-import { type Holder, holdersOf } from '../features/computers/holders'
+import { type DataNode, holdersOf } from '../features/computers/holders'
 import { useComputers } from '../stores/computers'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, Tag } from '../ui/chip'
@@ -30,14 +30,14 @@ export function NodesPanel({ state }: { state: ClusterState }) {
 }
 
 /** A computer, or a node. */
-type Listed = Pick<Holder, 'name' | 'answers' | 'leader'> &
+type NodeListItem = Pick<DataNode, 'name' | 'answers' | 'leader'> &
   Partial<Record<'id' | 'endpoint' | 'version', string | undefined>>
 
-function KnownNodes({ status, holders }: { status: TerminalStatus; holders: readonly Holder[] }) {
+function KnownNodes({ status, holders }: { status: TerminalStatus; holders: readonly DataNode[] }) {
   const text = appText.nodes
   const timeZone = useTimeZone()
   const warnings = warningsOf(status)
-  const listed: readonly Listed[] = holders.length > 0 ? holders : status.nodes
+  const listed: readonly NodeListItem[] = holders.length > 0 ? holders : status.nodes
   const nodes = [...listed].sort((a, b) => a.name.localeCompare(b.name))
   return (
     <>

@@ -18,35 +18,35 @@ export interface Feature {
   stations?: readonly Station[]
   pages?: readonly SidePage[]
   evening?: readonly EveningTopic[]
-  settings?: readonly Setting[]
-  actions?: readonly Action[]
-  parts?: readonly Part[]
+  settings?: readonly SettingDeclaration[]
+  actions?: readonly FeatureAction[]
+  parts?: readonly SlotContribution[]
   menu?: readonly MenuEntry[]
   dialogs?: readonly Dialog[]
-  finders?: readonly (Finder & Placed)[]
+  finders?: readonly (Finder & OrderedContribution)[]
   feeds?: readonly Feed[]
 }
 
 /** Things of one sort stand in the order of their places, whichever capability they belong to. */
-interface Placed {
+interface OrderedContribution {
   place: number
 }
 
-type Words = typeof laterText
+type LazyTexts = typeof laterText
 
 /** The palette finds it by its name, and by the other words that people have for it. */
 interface Findable {
-  also: keyof Words['otherWordsText']
+  also: keyof LazyTexts['otherWordsText']
 }
 
-interface Shown extends Placed {
+interface ConditionalContribution extends OrderedContribution {
   needs: RequiredRole
   /** A hook for a further condition. The component's code is not loaded before it holds. */
   useIsShown?(): boolean
 }
 
 /** A screen in the top navigation. */
-export interface Screen extends Placed, Partial<Findable> {
+export interface Screen extends OrderedContribution, Partial<Findable> {
   /** The path after the `#`. The screen also handles all paths below it. */
   path: string
   name: string
@@ -74,25 +74,25 @@ export interface SidePage {
   /** For a page without an entry: the address of the entry that is marked while it is open. */
   partOf?: string
   /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
-  entry?: Placed &
+  entry?: OrderedContribution &
     Findable & {
-      group: keyof Words['manageText']['groups']
-      name(words: Words): string
+      group: keyof LazyTexts['manageText']['groups']
+      name(words: LazyTexts): string
       Mark?: ComponentType
     }
   Component: ComponentType
 }
 
-export type SettingsPageName = keyof Words['settingsText']['pages']
+export type SettingsPageName = keyof LazyTexts['settingsText']['pages']
 
 /** A card on one of the pages of the settings. `also` names it in the page's address. */
-export interface Setting extends Placed, Findable {
+export interface SettingDeclaration extends OrderedContribution, Findable {
   page: SettingsPageName
   needs: RequiredRole
   /** The card's part of the catalogue. The palette finds the card by every label in it. */
-  words(words: Words): { title: string }
+  words(words: LazyTexts): { title: string }
   /** Other words for single fields, by the key of their label. */
-  fieldWords?(words: Words): Record<string, string>
+  fieldWords?(words: LazyTexts): Record<string, string>
   /** What this venue calls the thing, such as its fee. */
   ownName?(): string | undefined
   /** For a card that not every venue sees: whether the palette offers it. */
@@ -101,8 +101,8 @@ export interface Setting extends Placed, Findable {
 }
 
 /** Something that the palette begins, for those who may open the screen of its path. */
-export interface Action extends Partial<Findable> {
-  name(words: Words): string
+export interface FeatureAction extends Partial<Findable> {
+  name(words: LazyTexts): string
   path: string
   /** If it needs more than its screen does. */
   needs?: RequiredRole
@@ -111,10 +111,10 @@ export interface Action extends Partial<Findable> {
 }
 
 /** A row on each performance's card on Tonight, and the page behind it. */
-export interface EveningTopic extends Placed {
+export interface EveningTopic extends OrderedContribution {
   /** The end of its address; see `tonightPath`. */
   path: string
-  name(words: Words): string
+  name(words: LazyTexts): string
   help: ManualPage
   needs: RequiredRole
   /** The page's key for what the summary asks. On the overview it opens the page of a performance where that is due. */
@@ -130,13 +130,13 @@ export interface EveningTopic extends Placed {
 /** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, or before a sign-in. */
 export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'order' | 'signed-out'
 
-export interface Part extends Shown {
+export interface SlotContribution extends ConditionalContribution {
   slot: SlotName
   Component: ComponentType
 }
 
 /** An entry of the user's menu. */
-export interface MenuEntry extends Shown {
+export interface MenuEntry extends ConditionalContribution {
   /** A training hides the other entries: a password that is changed there would be the real one. */
   alsoInTraining?: true
   label: string
@@ -163,7 +163,7 @@ export interface Feed {
   follow(): () => void
 }
 
-export const inOrder = <Thing extends Placed>(things: readonly Thing[]): Thing[] =>
+export const inOrder = <Thing extends OrderedContribution>(things: readonly Thing[]): Thing[] =>
   things.toSorted((one, other) => one.place - other.place)
 
 export const addressOf = ({ path }: Pick<SidePage, 'path'>): string => path.replace('/*?', '')

@@ -6,7 +6,7 @@ import { laterText } from '../ui/text/later'
 import { addressOf, inOrder, type SidePage } from './feature'
 import { useDeclared } from './features'
 
-type Entry = NonNullable<SidePage['entry']> & { path: string }
+type SideScreenEntry = NonNullable<SidePage['entry']> & { path: string }
 
 /**
  * A screen of the pages that capabilities have declared under a path: their names in groups at the left, one of them beside it. A
@@ -53,7 +53,7 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
   )
 }
 
-function PageLink({ page, isHere }: { page: Entry; isHere: boolean }) {
+function PageLink({ page, isHere }: { page: SideScreenEntry; isHere: boolean }) {
   return (
     <Link
       href={addressOf(page)}

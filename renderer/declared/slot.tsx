@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../stores/session'
-import { inOrder, type Part, type SlotName } from './feature'
+import { inOrder, type SlotContribution, type SlotName } from './feature'
 import { useDeclared } from './features'
 
 /** The parts that capabilities have declared for a place. */
@@ -17,7 +17,7 @@ export function Slot({ name }: { name: SlotName }) {
   ))
 }
 
-function Shown({ part: { Component, useIsShown = always } }: { part: Part }) {
+function Shown({ part: { Component, useIsShown = always } }: { part: SlotContribution }) {
   return useIsShown() && <Component />
 }
 

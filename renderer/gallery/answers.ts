@@ -9,9 +9,9 @@ import { pickUpAnswers } from '../features/pick-ups/examples'
 import { exampleFigures } from '../features/waiting/example-lists'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
-import type { State } from './state'
+import type { GalleryState } from './state'
 
-export function recordingFor({ names = {}, hasBasket, change }: State): Recording {
+export function recordingFor({ names = {}, hasBasket, change }: GalleryState): Recording {
   const renamed = Object.entries(names).reduce(
     (json, [name, other]) => json.replaceAll(name, other),
     recorded,
@@ -23,7 +23,7 @@ export function recordingFor({ names = {}, hasBasket, change }: State): Recordin
 }
 
 /** What each procedure answers in a state. A function answers by the input; a feed's answer is its only item. */
-export function answersIn(state: State): Record<string, unknown> {
+export function answersIn(state: GalleryState): Record<string, unknown> {
   const { answers, seated, standing, basket, reports } = recordingFor(state)
   const user = answers['users.list'].find(({ role }) => role === (state.role ?? 'admin'))
   const views = [answers['orders.view'].value.order, answers['selling.sellAtOnce'].order]

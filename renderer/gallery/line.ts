@@ -2,12 +2,12 @@ import { type AnyContractProcedure, getEventIteratorSchemaDetails } from '@orpc/
 import type { z } from 'zod'
 import { contract } from '#shared/contract/index'
 import { Refusal } from '#shared/contract/refusals'
-import type { Line } from '../transport/line'
+import type { TransportConnection } from '../transport/line'
 
 const procedures = contract as unknown as Record<string, Record<string, AnyContractProcedure>>
 
 /** A line without a terminal behind it. The contract checks each answer, so a recording that is out of date fails loudly. */
-export function lineOf(answers: Record<string, unknown>): Line {
+export function lineOf(answers: Record<string, unknown>): TransportConnection {
   async function call([domain = '', name = '']: readonly string[], input: unknown) {
     const known = answers[`${domain}.${name}`]
     if (known instanceof Refusal) throw known

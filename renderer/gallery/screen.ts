@@ -1,7 +1,7 @@
 /** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
 import './fonts.css'
 import { knownLanguage } from '#shared/base/language'
-import type { Guest } from '../features/audience/state/visit'
+import type { KioskState } from '../features/audience/state/visit'
 import { connectBy } from '../transport'
 import { answersIn, recordingFor } from './answers'
 import { lineOf } from './line'
@@ -78,7 +78,7 @@ async function press(keys: string[], code: string | undefined) {
 }
 
 /** A guest who has touched the page keeps its language. */
-async function openAudience(guest: Partial<Guest>) {
+async function openAudience(guest: Partial<KioskState>) {
   const { useVisit, useWindow } = await import('../features/audience/state/visit')
   useWindow.setState({ language: knownLanguage(asked.get('language')) ?? 'en' })
   useVisit.setState({ touchedAt: performance.now(), ...guest })

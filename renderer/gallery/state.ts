@@ -1,15 +1,15 @@
 import type { Refusal } from '#shared/contract/refusals'
 import type { Catalogue } from '#shared/languages/index'
 import type { Role } from '#shared/users/roles'
-import type { Guest } from '../features/audience/state/visit'
+import type { KioskState } from '../features/audience/state/visit'
 import type { Recording } from './recording'
 
 /** One state of one screen: the recording, with what is different. */
-export interface State {
+export interface GalleryState {
   /** The screen's address. `:seated` and `:standing` are the recorded events, `:order` and `:shift` its order and shift. */
   path: string
   /** Shows the audience's page in place of the staff's, with this guest at it. */
-  guest?(recording: Recording): Partial<Guest>
+  guest?(recording: Recording): Partial<KioskState>
   /** Who is signed in; an admin unless told. */
   role?: Role | 'nobody'
   /** The till has the recorded basket of three seats. */

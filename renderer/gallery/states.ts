@@ -1,9 +1,9 @@
-import type { State } from './state'
+import type { GalleryState } from './state'
 
-const ofFeatures = import.meta.glob<Record<string, State>>('../features/*/gallery.ts', {
+const ofFeatures = import.meta.glob<Record<string, GalleryState>>('../features/*/gallery.ts', {
   eager: true,
   import: 'states',
 })
 
 /** Every state that the gallery shows, as `screen/state`. */
-export const states: Record<string, State> = Object.assign({}, ...Object.values(ofFeatures))
+export const states: Record<string, GalleryState> = Object.assign({}, ...Object.values(ofFeatures))

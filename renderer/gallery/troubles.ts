@@ -2,7 +2,7 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { Refusal } from '#shared/contract/refusals'
 import { recordedLayout } from './record-halls'
 import type { Recording } from './recording'
-import type { State } from './state'
+import type { GalleryState } from './state'
 
 export const refused = new Refusal('NO_QUORUM', {})
 
@@ -37,7 +37,7 @@ export const rightToLeft = {
   'Nora Keane': 'نورا كين',
 }
 
-export const withStatus = (status: Partial<TerminalStatus>): Pick<State, 'change'> => ({
+export const withStatus = (status: Partial<TerminalStatus>): Pick<GalleryState, 'change'> => ({
   change: ({ answers }) => Object.assign(answers['system.status'].value, status),
 })
 

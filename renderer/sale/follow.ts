@@ -11,7 +11,7 @@ import { allOf, followFeed } from '../stores/follow-feed'
 import { useInventory } from '../stores/inventory'
 import { feedRefused, useSession } from '../stores/session'
 import { timeZoneNow } from '../stores/terminal'
-import type { Till } from '.'
+import type { TillController } from '.'
 import { lastSaleNow } from './after-sale/last-sale'
 import type { Undo } from './after-sale/undone'
 import { afterFeed } from './basket/basket-feed'
@@ -20,10 +20,10 @@ import { withOrder } from './exchange/exchange-store'
 import { holdEndedNotice } from './rules/notices'
 import { isTillInUse, type TillState } from './till-store'
 
-type Orders = Pick<TerminalClient['orders'], 'view'>
+type OrderViewClient = Pick<TerminalClient['orders'], 'view'>
 
 /** Keeps a till in sync with the terminal's baskets, venues and orders. @returns a function that stops it */
-export const followTerminal = (till: Till, { orders, selling }: TerminalClient): (() => void) =>
+export const followTerminal = (till: TillController, { orders, selling }: TerminalClient): (() => void) =>
   allOf([
     ...followLastSale(till, orders),
     ...followBasket(till),
@@ -34,14 +34,14 @@ export const followTerminal = (till: Till, { orders, selling }: TerminalClient):
 const isFree = (state: TillState) => state.sale.step === 'open' && !isTillInUse(state)
 
 /** Sends a sale's id to the terminal with its first ticket. If that fails, paying just takes a moment longer. */
-function prepareSales({ useTill }: Till, selling: TerminalClient['selling']) {
+function prepareSales({ useTill }: TillController, selling: TerminalClient['selling']) {
   return useTill.subscribe(({ orderId, picks }, before) => {
     if (orderId === undefined && picks.length > before.picks.length) useTill.setState({ orderId: newId() })
     if (orderId !== undefined && orderId !== before.orderId) selling.prepare({ orderId }).catch(() => {})
   })
 }
 
-function followBasket({ useTill, places, quoting, devicePayments, currentBasket, notify }: Till) {
+function followBasket({ useTill, places, quoting, devicePayments, currentBasket, notify }: TillController) {
   const isCancelled = ({ eventId }: { eventId: string }) =>
     useEvents.getState().byId.get(eventId)?.status === 'cancelled'
   return [
@@ -76,7 +76,7 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
   ]
 }
 
-function followLastSale({ useTill, useExchange, undoing }: Till, orders: Orders) {
+function followLastSale({ useTill, useExchange, undoing }: TillController, orders: OrderViewClient) {
   const show = (order: Order) => {
     const { lastSale, undo } = useTill.getState()
     // Skip this till's own undo, which reports its result itself.
@@ -134,7 +134,7 @@ function followLastSale({ useTill, useExchange, undoing }: Till, orders: Orders)
   ]
 }
 
-function followExchange({ useTill, useExchange, exchanging, places }: Till, orders: Orders) {
+function followExchange({ useTill, useExchange, exchanging, places }: TillController, orders: OrderViewClient) {
   /** An exchange begins as soon as no other customer is at the till. */
   const takeUp = () => {
     const { exchange } = useExchange.getState()
@@ -167,7 +167,7 @@ function followExchange({ useTill, useExchange, exchanging, places }: Till, orde
 
 /** Calls `show` with the order whose id is in `store`, now and at each change, while a user is signed in. */
 function followOrder<State>(
-  orders: Orders,
+  orders: OrderViewClient,
   store: StoreApi<State>,
   idIn: (state: State) => string | undefined,
   show: (order: Order, firstPayments?: Order['payments']) => void,

@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
 import { needsApproval } from '../stores/approvals'
-import type { OpenBasket } from '../stores/baskets'
+import type { DisplayedBasket } from '../stores/baskets'
 import { useBaskets } from '../stores/baskets'
 import { noteCardRefund } from '../stores/card-refunds'
 import { untilNextTry } from '../stores/next-try'
@@ -11,7 +11,7 @@ import { createPlaces } from './basket/places'
 import { createQuotes, createQuoting } from './basket/quotes'
 import { createRepricing } from './basket/repricing'
 import { basketShown, whenHeld } from './basket/when-shown'
-import { createExchangeStore, type Exchange, exchangeInForce, givenLines } from './exchange/exchange-store'
+import { createExchangeStore, type ExchangeInProgress, exchangeInForce, givenLines } from './exchange/exchange-store'
 import { createExchanging } from './exchange/exchanging'
 import { createOutcomes } from './outcomes'
 import { createCardDevice } from './payment/card-device'
@@ -45,7 +45,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     // If the call fails, the notice stays until a cashier dismisses it.
     onShown: operationId => void selling.told({ ids: [operationId] }).catch(() => {}),
   })
-  const basket = (): OpenBasket | undefined => useBaskets.getState().byId.get(till.getState().basketId ?? '')
+  const basket = (): DisplayedBasket | undefined => useBaskets.getState().byId.get(till.getState().basketId ?? '')
   const pricing = (): Pricing => ({
     charges: useTerminal.getState().welcome?.charges ?? {},
     discounts: quotes.getState().quote?.discounts ?? [],
@@ -107,9 +107,9 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     },
   }
 }
-export type Till = ReturnType<typeof createTill>
+export type TillController = ReturnType<typeof createTill>
 
 /** During an exchange, offsets the bill against the order's returned tickets. */
-export function inExchange(bill: Bill, exchange: Exchange | undefined): Bill {
+export function inExchange(bill: Bill, exchange: ExchangeInProgress | undefined): Bill {
   return exchange?.order ? exchangeBill(bill, exchange.order, givenLines(exchange)) : bill
 }

@@ -3,11 +3,11 @@ import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
 import { isCertain } from '../transport/failures'
-import { untilAnswered, type Waiting } from '../transport/until-answered'
+import { untilAnswered, type RetryOptions } from '../transport/until-answered'
 import { whyUnanswered } from '../ui/text/failures'
 
 /** The progress of the queries about a call whose answer was lost. */
-export interface Asking {
+export interface RetryStatus {
   tries: number
   /** Epoch milliseconds; absent while a query is under way. */
   nextTryAt?: number | undefined
@@ -16,7 +16,7 @@ export interface Asking {
 }
 
 /** A call that changes the cluster, with the id that the page generated for it. */
-export interface Call<Answer> {
+export interface TrackedCall<Answer> {
   id: string
   /** Absent if the page sent the call before a reload. */
   send?: (() => Promise<Answer>) | undefined
@@ -25,7 +25,7 @@ export interface Call<Answer> {
   onLost?(): void
 }
 
-export type Outcome<Answer> = { answer: Answer; wasLost: boolean } | { refused: unknown }
+export type CallOutcome<Answer> = { answer: Answer; wasLost: boolean } | { refused: unknown }
 
 /** How a step on an order ended. `refused` says why it was not carried out, where the terminal said so. */
 export type StepEnd = { how: 'done'; order: Order; wasLost: boolean } | { how: 'not-done'; refused?: unknown }
@@ -34,7 +34,7 @@ export type StepEnd = { how: 'done'; order: Order; wasLost: boolean } | { how: '
 export const lacksShift = (end: StepEnd | undefined): boolean =>
   end?.how === 'not-done' && isRefusal(end.refused, 'NO_SHIFT')
 
-interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
+interface OutcomesOptions extends Pick<RetryOptions, 'now' | 'wait'> {
   orders: Pick<TerminalClient['orders'], 'settleStep'>
   /** This window shows a step's outcome. So the terminal's own notice of it, which follows a restart, is one too many. */
   onShown?(operationId: string): void
@@ -50,17 +50,17 @@ interface OutcomesOptions extends Pick<Waiting, 'now' | 'wait'> {
  *                             (again and again)
  */
 export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesOptions) {
-  const calls = create<Readonly<Record<string, 'sent' | Asking>>>(() => ({}))
+  const calls = create<Readonly<Record<string, 'sent' | RetryStatus>>>(() => ({}))
 
-  async function follow<Answer>({ id, send, ask, onLost }: Call<Answer>): Promise<Outcome<Answer>> {
+  async function follow<Answer>({ id, send, ask, onLost }: TrackedCall<Answer>): Promise<CallOutcome<Answer>> {
     calls.setState({ [id]: 'sent' })
     try {
       if (send) return { answer: await send(), wasLost: false }
     } catch (refused) {
       if (isCertain(refused)) return { refused }
     }
-    let asking: Asking = { tries: 0 }
-    const tell = (change: Partial<Asking>) => {
+    let asking: RetryStatus = { tries: 0 }
+    const tell = (change: Partial<RetryStatus>) => {
       asking = { ...asking, ...change }
       calls.setState({ [id]: asking })
     }
@@ -74,7 +74,7 @@ export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesO
     return { answer, wasLost: true }
   }
 
-  const of = <Answer>(call: Call<Answer>) =>
+  const of = <Answer>(call: TrackedCall<Answer>) =>
     follow(call).finally(() => calls.setState(({ [call.id]: _ended, ...others }) => others, true))
 
   /** @param isShownLater the outcome's screen may not be open, so the caller says with `shown` when it is */

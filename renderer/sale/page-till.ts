@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { OpenBasket } from '../stores/baskets'
+import type { DisplayedBasket } from '../stores/baskets'
 import { useBaskets } from '../stores/baskets'
 import { useTerminal } from '../stores/terminal'
 import { onSellingAgain } from '../stores/use-selling'
@@ -7,7 +7,7 @@ import { terminal } from '../transport'
 import { tillText } from '../ui/text'
 import { createTill, inExchange } from '.'
 import { exchangeInForce } from './exchange/exchange-store'
-import type { Asking } from './outcomes'
+import type { RetryStatus } from './outcomes'
 import { type LastSale, lastSaleOf } from './payment/sale'
 import { type Bill, billOf, type Pricing } from './rules/bill'
 import { notHeld } from './rules/notices'
@@ -46,7 +46,7 @@ export function useBill(): Bill {
 }
 
 /** `currentBasket` as a hook. */
-export function useCurrentBasket(): OpenBasket | undefined {
+export function useCurrentBasket(): DisplayedBasket | undefined {
   const basketId = useTill(state => state.basketId)
   return useBaskets(state => (basketId === undefined ? undefined : state.byId.get(basketId)))
 }
@@ -65,7 +65,7 @@ export function useLastSale(): LastSale | undefined {
 }
 
 /** The progress of the queries about this sale or step, while its answer is lost. */
-export function useAsking(id = ''): Asking | undefined {
+export function useAsking(id = ''): RetryStatus | undefined {
   const call = outcomes.calls(calls => calls[id])
   return call === 'sent' ? undefined : call
 }

@@ -6,7 +6,7 @@ import type { PaymentsOptions } from './payment/payments'
 import { areFewLeft } from './rules/availability'
 import { nearestSeats } from './rules/nearest-seats'
 import { offersOf, placesOf } from './rules/offers'
-import { type Picked, pickedCount } from './rules/picks'
+import { type PickedTickets, pickedCount } from './rules/picks'
 import { requestOf } from './rules/requests'
 
 function currentInventory() {
@@ -36,7 +36,7 @@ export const shownInventory: Pick<
 }
 
 /** The availability in a pick's area, or in its whole event if that event is not on the screen. */
-function placesFor({ eventId, ticketType }: Picked): { capacity: number; left: number } {
+function placesFor({ eventId, ticketType }: PickedTickets): { capacity: number; left: number } {
   const state = useInventory.getState()
   const inventory = state.status === 'shown' && state.eventId === eventId ? state.inventory : undefined
   const type = inventory?.ticketTypes.find(candidate => candidate.type === ticketType)

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { memoryStorage } from '../testing/memory'
 import { heldSeat, picked } from '../testing/tickets'
-import type { Attempt } from './payment/sale'
+import type { PaymentAttempt } from './payment/sale'
 import { createTillStore, emptyTill, saleIds, stillAsked } from './till-store'
 
-const attempt: Attempt = {
+const attempt: PaymentAttempt = {
   orderId: 'order',
   way: 'cash',
   basketId: 'basket',

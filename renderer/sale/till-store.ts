@@ -7,13 +7,13 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { type Collector, collector } from '#shared/selling/collector'
 import { type Undo, undone } from './after-sale/undone'
 import { devicePayment, lastWord } from './payment/device-payment'
-import { attempt, type LastSale, lastSale, openSale, type Sale } from './payment/sale'
-import { type Piece, piece } from './rules/goods'
-import { type Picked, picked } from './rules/picks'
+import { attempt, type LastSale, lastSale, openSale, type CurrentSale } from './payment/sale'
+import { type GoodsItem, piece } from './rules/goods'
+import { type PickedTickets, picked } from './rules/picks'
 import type { PlaceId } from './rules/places'
 
 /** A place that is being held or dropped. It stays pending until the basket's feed shows the change. */
-export interface Asked extends PlaceId {
+export interface PlaceRequest extends PlaceId {
   doing: 'hold' | 'drop'
   answered: boolean
 }
@@ -24,12 +24,12 @@ export interface TillState {
   basketId: string | undefined
   /** The id of this sale's order, reused for every retry. */
   orderId: string | undefined
-  picks: readonly Picked[]
-  goods: readonly Piece[]
-  asked: readonly Asked[]
+  picks: readonly PickedTickets[]
+  goods: readonly GoodsItem[]
+  asked: readonly PlaceRequest[]
   /** Holds, drops and releases that have no answer yet: the sum is not certain meanwhile. */
   underWay: number
-  sale: Sale
+  sale: CurrentSale
   lastSale: LastSale | undefined
   /** This customer's voucher codes, in the order in which they apply. */
   vouchers: readonly string[]
@@ -153,7 +153,7 @@ function saleOf({
   notSold,
   device,
   word,
-}: Pick<z.infer<typeof remembered>, 'pending' | 'notSold' | 'device' | 'word'>): Sale {
+}: Pick<z.infer<typeof remembered>, 'pending' | 'notSold' | 'device' | 'word'>): CurrentSale {
   if (pending) return { step: 'checking', attempt: pending }
   if (device)
     return word
@@ -170,7 +170,7 @@ export function saleIds(till: TillStore): { basketId: string; orderId: string } 
 }
 
 /** The requests in `asked` that are unanswered, or that the basket's feed does not show yet. */
-export function stillAsked(asked: readonly Asked[], lines: readonly TicketLine[]): Asked[] {
+export function stillAsked(asked: readonly PlaceRequest[], lines: readonly TicketLine[]): PlaceRequest[] {
   return asked.filter(request => {
     const held = lines.some(line => isSamePlace(line, request))
     return !request.answered || (request.doing === 'hold' ? !held : held)

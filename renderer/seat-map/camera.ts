@@ -1,4 +1,4 @@
-import type { Box, Plan } from '../seat-plan/plan'
+import type { BoundingBox, SeatPlan } from '../seat-plan/plan'
 
 /** How the plan lies on the screen: a point `(x, y)` of the plan is at `((x - left) * scale, (y - top) * scale)` px. */
 export interface Camera {
@@ -22,7 +22,7 @@ const nearestPitch = 60
 const frameMargin = 36
 
 /** The whole venue in the middle of `size`, with `bottomRoom` (CSS pixels) kept free below it. */
-export function wholeVenue(plan: Pick<Plan, 'bounds' | 'pitch'>, size: Size, bottomRoom = 0): Camera {
+export function wholeVenue(plan: Pick<SeatPlan, 'bounds' | 'pitch'>, size: Size, bottomRoom = 0): Camera {
   const bottomMargin = margin.bottom + bottomRoom
   const { bounds, pitch } = plan
   const width = bounds.right - bounds.left + pitch
@@ -63,7 +63,7 @@ export function zoomed(camera: Camera, factor: number, x: number, y: number): Ca
 }
 
 /** `box` of the plan as large as it fits, in the middle of the screen. */
-export function framing(plan: Pick<Plan, 'pitch'>, box: Box, size: Size): Camera {
+export function framing(plan: Pick<SeatPlan, 'pitch'>, box: BoundingBox, size: Size): Camera {
   const width = box.right - box.left + plan.pitch
   const height = box.bottom - box.top + plan.pitch
   const scale = Math.min(
@@ -79,7 +79,7 @@ export function centred(scale: number, x: number, y: number, size: Size): Camera
 }
 
 /** Clamps `camera` between the whole venue (`home`) and the maximum zoom, and keeps the venue in sight. */
-export function kept(plan: Pick<Plan, 'bounds' | 'pitch'>, camera: Camera, home: Camera, size: Size): Camera {
+export function kept(plan: Pick<SeatPlan, 'bounds' | 'pitch'>, camera: Camera, home: Camera, size: Size): Camera {
   const nearest = Math.max(home.scale, nearestPitch / plan.pitch)
   const scale = Math.min(nearest, Math.max(home.scale, camera.scale))
   const middle = toPlan(camera, size.width / 2, size.height / 2)
@@ -111,6 +111,6 @@ export function sameCamera(a: Camera, b: Camera): boolean {
 }
 
 /** `box` enlarged by `by` on every side, in units of the plan. */
-export function grown(box: Box, by: number): Box {
+export function grown(box: BoundingBox, by: number): BoundingBox {
   return { left: box.left - by, top: box.top - by, right: box.right + by, bottom: box.bottom + by }
 }

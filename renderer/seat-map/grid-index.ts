@@ -1,18 +1,18 @@
-import type { Box, Plan } from '../seat-plan/plan'
+import type { BoundingBox, SeatPlan } from '../seat-plan/plan'
 
 /** Finds seats by place without looking at all of them. */
 export interface GridIndex {
   /** The seat whose middle is nearest to a point and at most `reach` away, or undefined. */
   nearest(x: number, y: number, reach: number): number | undefined
   /** Calls `visit` for every seat whose middle lies in `box`. */
-  within(box: Box, visit: (index: number) => void): void
+  within(box: BoundingBox, visit: (index: number) => void): void
 }
 
 /** The smallest side length of a cell. */
 const cellSizeInPitches = 4
 
 /** Sorts the seats of `plan` into square cells: `starts[cell]` is where its seats begin in `seats`. */
-export function gridIndexOf(plan: Plan): GridIndex {
+export function gridIndexOf(plan: SeatPlan): GridIndex {
   const { bounds, count } = plan
   // At most about one cell per seat, however far apart the sections are.
   const size = Math.max(
@@ -36,7 +36,7 @@ export function gridIndexOf(plan: Plan): GridIndex {
     add(next, cell, 1)
   }
 
-  function within(box: Box, visit: (index: number) => void) {
+  function within(box: BoundingBox, visit: (index: number) => void) {
     for (let line = lineOf(box.top); line <= lineOf(box.bottom); line++) {
       for (let column = columnOf(box.left); column <= columnOf(box.right); column++) {
         const cell = line * columns + column

@@ -1,7 +1,7 @@
 import { boxAround, middleOf, middleOfShape } from '#shared/halls/edits/geometry'
 import { noRow } from '#shared/halls/place-label'
 import { distance } from '#shared/halls/seating-blocks'
-import { angleOf, type Plan, type PlanRow } from '../seat-plan/plan'
+import { angleOf, type SeatPlan, type SeatPlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
 import { type PlanLabel, roomyPitch, sectionNames } from './section-names'
 
@@ -16,12 +16,12 @@ const widestRowStep = 1.3
  * The letters at both ends of every row, and the names of the sections where there is room for them.
  * @param homePitch the pitch in CSS pixels at which the whole venue is shown
  */
-export function labelsOf(plan: Plan, grid: GridIndex, homePitch = roomyPitch): PlanLabel[] {
+export function labelsOf(plan: SeatPlan, grid: GridIndex, homePitch = roomyPitch): PlanLabel[] {
   const rows = rowLabels(plan, grid)
   return [...rows, ...sectionNames(plan, grid, rows, homePitch)]
 }
 
-function rowLabels(plan: Plan, grid: GridIndex): PlanLabel[] {
+function rowLabels(plan: SeatPlan, grid: GridIndex): PlanLabel[] {
   const labels: PlanLabel[] = []
   const byText = new Map<string, PlanLabel[]>()
   const reach = plan.pitch * rowGap
@@ -47,8 +47,8 @@ function rowLabels(plan: Plan, grid: GridIndex): PlanLabel[] {
 }
 
 /** The smallest step from the start of a row to the start of the next, in pitches. */
-function rowStepOf({ x, y, rows, pitch }: Plan): number {
-  const startOf = ({ first }: PlanRow) => ({ x: x[first] ?? 0, y: y[first] ?? 0 })
+function rowStepOf({ x, y, rows, pitch }: SeatPlan): number {
+  const startOf = ({ first }: SeatPlanRow) => ({ x: x[first] ?? 0, y: y[first] ?? 0 })
   const steps = rows.slice(1).map((row, n) => distance(startOf(rows[n] ?? row), startOf(row)) / pitch)
   return Math.max(
     1,
@@ -57,7 +57,7 @@ function rowStepOf({ x, y, rows, pitch }: Plan): number {
 }
 
 /** The middle of a table, unless the table that is drawn there has a label of its own. */
-function onTable(plan: Plan, { first, count }: PlanRow): { x: number; y: number }[] {
+function onTable(plan: SeatPlan, { first, count }: SeatPlanRow): { x: number; y: number }[] {
   const seats = Array.from({ length: count }, (_, n) => ({
     x: plan.x[first + n] ?? 0,
     y: plan.y[first + n] ?? 0,
@@ -66,7 +66,7 @@ function onTable(plan: Plan, { first, count }: PlanRow): { x: number; y: number 
   return plan.fixtures.some(fixture => fixture.label && distance(middleOfShape(fixture), middle) < 1) ? [] : [middle]
 }
 
-function besideRow(plan: Plan, row: PlanRow, end: 'left' | 'right'): { x: number; y: number } {
+function besideRow(plan: SeatPlan, row: SeatPlanRow, end: 'left' | 'right'): { x: number; y: number } {
   const index = end === 'left' ? row.first : row.first + row.count - 1
   const step = plan.pitch * rowGap * (end === 'left' ? -1 : 1)
   const angle = angleOf(plan, index)

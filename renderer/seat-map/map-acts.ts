@@ -1,6 +1,6 @@
-import { type Plan, rowOf } from '../seat-plan/plan'
+import { type SeatPlan, rowOf } from '../seat-plan/plan'
 import { centred, framing, type Size, toScreen } from './camera'
-import type { MapView } from './map-view'
+import type { MapViewport } from './map-view'
 import { outlineAt, type SectionOutline } from './outlines'
 import { meansSeats, pitchOf } from './scene'
 import type { ZoomActs } from './zoom-buttons'
@@ -22,9 +22,9 @@ export interface MapMoves extends MapActs, ZoomActs {
 }
 
 export interface MapActsOptions {
-  plan: Plan
+  plan: SeatPlan
   outlines: readonly SectionOutline[]
-  view: MapView
+  view: MapViewport
   size: Size
   /** The seat that the keyboard is on, or -1. */
   cursor: number

@@ -1,9 +1,9 @@
-import type { Plan } from '../seat-plan/plan'
+import type { SeatPlan } from '../seat-plan/plan'
 import { between, type Camera, kept, panned, type Size, sameCamera, toPlan, zoomed } from './camera'
 
 /** The limits of the map's camera. */
 export interface MapFrame {
-  plan: Pick<Plan, 'bounds' | 'pitch'>
+  plan: Pick<SeatPlan, 'bounds' | 'pitch'>
   size: Size
   /** The whole venue. */
   home: Camera
@@ -15,7 +15,7 @@ export interface MapFrame {
  * The map's camera. It moves sixty times a second, so it is not React state: the painter is notified at once, and
  * `settled` is updated when the camera stops.
  */
-export interface MapView {
+export interface MapViewport {
   readonly camera: Camera
   readonly settled: Camera
   /** The whole venue. */
@@ -36,7 +36,7 @@ export interface MapView {
 const restMs = 120
 const flightMs = 140
 
-export function createMapView(first: MapFrame): MapView {
+export function createMapView(first: MapFrame): MapViewport {
   let frame = first
   let camera = first.home
   let settled = camera

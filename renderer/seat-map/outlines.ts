@@ -1,5 +1,5 @@
 import { cornersOf } from '#shared/halls/edits/geometry'
-import type { Box, Plan, PlanRow } from '../seat-plan/plan'
+import type { BoundingBox, SeatPlan, SeatPlanRow } from '../seat-plan/plan'
 
 /** A section's outline, drawn when its seats are too small to see. */
 export interface SectionOutline {
@@ -7,7 +7,7 @@ export interface SectionOutline {
   area: number
   /** Along the middles of its outermost seats, so a curved or tilted section is a curved or tilted shape. */
   points: readonly (readonly [x: number, y: number])[]
-  box: Box
+  box: BoundingBox
   /** The position of its name: the middle seat of its middle row. */
   x: number
   y: number
@@ -19,17 +19,17 @@ export interface SectionOutline {
 const pointsOnSide = 9
 
 /** The sections of a plan that have seats, in the order of its areas. */
-export function outlinesOf(plan: Plan): SectionOutline[] {
-  const rowsOf: PlanRow[][] = plan.areas.map(() => [])
+export function outlinesOf(plan: SeatPlan): SectionOutline[] {
+  const rowsOf: SeatPlanRow[][] = plan.areas.map(() => [])
   for (const row of plan.rows) if (row.count > 0) rowsOf[row.area]?.push(row)
   return rowsOf.flatMap((rows, area) => (rows.length > 0 ? [outlineOf(plan, area, rows)] : []))
 }
 
-function outlineOf(plan: Plan, area: number, rows: readonly PlanRow[]): SectionOutline {
+function outlineOf(plan: SeatPlan, area: number, rows: readonly SeatPlanRow[]): SectionOutline {
   const [front, back] = [rows[0], rows.at(-1)]
   if (!front || !back) throw new RangeError(`Section ${area} has no rows`)
-  const last = (row: PlanRow) => row.first + row.count - 1
-  const along = (row: PlanRow) => Array.from({ length: row.count }, (_, place) => row.first + place)
+  const last = (row: SeatPlanRow) => row.first + row.count - 1
+  const along = (row: SeatPlanRow) => Array.from({ length: row.count }, (_, place) => row.first + place)
   const seats = [
     ...sampled(along(front)),
     ...sampled(rows.map(last)),
@@ -63,7 +63,7 @@ function sampled(seats: readonly number[]): number[] {
   )
 }
 
-function boxOf(plan: Plan, rows: readonly PlanRow[]): Box {
+function boxOf(plan: SeatPlan, rows: readonly SeatPlanRow[]): BoundingBox {
   const box = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity }
   for (const row of rows)
     for (let index = row.first; index < row.first + row.count; index++) {
@@ -75,7 +75,7 @@ function boxOf(plan: Plan, rows: readonly PlanRow[]): Box {
   return box
 }
 
-function commonZone(plan: Plan, rows: readonly PlanRow[]): number {
+function commonZone(plan: SeatPlan, rows: readonly SeatPlanRow[]): number {
   const counts = plan.zones.map(() => 0)
   for (const row of rows)
     for (let index = row.first; index < row.first + row.count; index++) {

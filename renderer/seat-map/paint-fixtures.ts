@@ -2,9 +2,9 @@ import { boxAround, type Corners, middleOf, pointsOf } from '#shared/halls/edits
 import { named } from '../ui/text'
 import { catalogue } from '../ui/text/language'
 import { toScreen } from './camera'
-import { type Context, pitchOf, type Scene, wordPx } from './scene'
+import { type CanvasContext, pitchOf, type Scene, wordPx } from './scene'
 
-interface Look {
+interface FixtureStyle {
   fill: string
   line: string
   dash?: number[]
@@ -16,7 +16,7 @@ const aisleWidth = 0.9
 const smallLabelsFromPitch = 4
 
 /** Draws everything that is not a seat: aisles, standing areas, tables, stages and doors. */
-export function paintFixtures(ctx: Context, scene: Scene): void {
+export function paintFixtures(ctx: CanvasContext, scene: Scene): void {
   const { plan, palette } = scene
   const solid = { fill: palette.stage, line: palette.line }
   const hasLabels = pitchOf(scene) >= smallLabelsFromPitch
@@ -46,7 +46,7 @@ function isNarrow(points: Corners): boolean {
   return points.length > 2 && right - left < 2.5
 }
 
-function trace(ctx: Context, { camera }: Scene, points: Corners) {
+function trace(ctx: CanvasContext, { camera }: Scene, points: Corners) {
   ctx.beginPath()
   for (const [x, y] of points) {
     const at = toScreen(camera, x, y)
@@ -55,7 +55,7 @@ function trace(ctx: Context, { camera }: Scene, points: Corners) {
   if (points.length > 2) ctx.closePath()
 }
 
-function paintShape(ctx: Context, scene: Scene, points: Corners, { fill, line, dash = [] }: Look) {
+function paintShape(ctx: CanvasContext, scene: Scene, points: Corners, { fill, line, dash = [] }: FixtureStyle) {
   trace(ctx, scene, points)
   ctx.fillStyle = fill
   ctx.strokeStyle = line
@@ -65,7 +65,7 @@ function paintShape(ctx: Context, scene: Scene, points: Corners, { fill, line, d
   ctx.stroke()
 }
 
-function paintAisle(ctx: Context, scene: Scene, points: Corners) {
+function paintAisle(ctx: CanvasContext, scene: Scene, points: Corners) {
   trace(ctx, scene, points)
   ctx.fillStyle = scene.palette.aisle
   ctx.strokeStyle = scene.palette.aisle
@@ -75,7 +75,7 @@ function paintAisle(ctx: Context, scene: Scene, points: Corners) {
 }
 
 /** Writes `lines` in the middle of a shape, the first in bold. Leaves out further lines that the shape has no room for. */
-function write(ctx: Context, scene: Scene, points: Corners, lines: readonly string[]) {
+function write(ctx: CanvasContext, scene: Scene, points: Corners, lines: readonly string[]) {
   const { camera, palette } = scene
   const box = boxAround(pointsOf(points))
   const middle = middleOf(box)

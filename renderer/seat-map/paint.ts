@@ -1,8 +1,8 @@
-import type { Box } from '../seat-plan/plan'
+import type { BoundingBox } from '../seat-plan/plan'
 import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
 import { paintFixtures } from './paint-fixtures'
-import { type Context, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
+import { type CanvasContext, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
 import { leastPitch, type PlanLabel } from './section-names'
 
 /** The farthest a seat reaches from its middle, ring and turn included, in pitches. */
@@ -13,7 +13,7 @@ const longestWord = 8
 const atOnce = { plain: 512, other: 96, words: 64 }
 
 /** Draws the whole picture in small steps, so that the caller can spread the work over frames. */
-export function* paintPicture(ctx: Context, scene: Scene, size: Size): Generator<void, void> {
+export function* paintPicture(ctx: CanvasContext, scene: Scene, size: Size): Generator<void, void> {
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
   ctx.lineWidth = 1
@@ -31,7 +31,7 @@ export function* paintPicture(ctx: Context, scene: Scene, size: Size): Generator
 
 /** Where there is no room between the sections, each that is wide enough carries its name. */
 function* paintNamesOnSections(
-  ctx: Context,
+  ctx: CanvasContext,
   { plan, outlines, camera, palette }: Scene,
 ): Generator<void, void> {
   ctx.font = `600 11px ${palette.font}`
@@ -49,7 +49,7 @@ function* paintNamesOnSections(
   }
 }
 
-function* paintLabels(ctx: Context, scene: Scene, box: Box): Generator<void, void> {
+function* paintLabels(ctx: CanvasContext, scene: Scene, box: BoundingBox): Generator<void, void> {
   yield* paintLabelsOf('row', ctx, scene, box)
   yield* paintLabelsOf('section', ctx, scene, box)
 }
@@ -57,9 +57,9 @@ function* paintLabels(ctx: Context, scene: Scene, box: Box): Generator<void, voi
 /** Draws the labels of one kind in `box`. Sets the font once, since that takes longer than drawing a label. */
 function* paintLabelsOf(
   kind: PlanLabel['kind'],
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
-  box: Box,
+  box: BoundingBox,
 ): Generator<void, void> {
   const { camera, palette, labels } = scene
   ctx.fillStyle = kind === 'row' ? palette.inkFaint : palette.ink
@@ -79,7 +79,7 @@ function* paintLabelsOf(
   yield
 }
 
-function* paintSeats(ctx: Context, scene: Scene, box: Box): Generator<void, void> {
+function* paintSeats(ctx: CanvasContext, scene: Scene, box: BoundingBox): Generator<void, void> {
   const seats: number[] = []
   scene.grid.within(grown(box, reach * scene.plan.pitch), index => seats.push(index))
   yield
@@ -87,7 +87,7 @@ function* paintSeats(ctx: Context, scene: Scene, box: Box): Generator<void, void
 }
 
 /** Redraws only the `changed` seats and the neighbours and labels that they overlap. */
-export function repaintSeats(ctx: Context, scene: Scene, changed: readonly number[]) {
+export function repaintSeats(ctx: CanvasContext, scene: Scene, changed: readonly number[]) {
   const { plan, grid, camera } = scene
   const half = reach * plan.pitch
   const ratio = ctx.getTransform().a
@@ -118,7 +118,7 @@ export function repaintSeats(ctx: Context, scene: Scene, changed: readonly numbe
   ctx.restore()
 }
 
-function* drawSeats(ctx: Context, scene: Scene, seats: readonly number[]): Generator<void, void> {
+function* drawSeats(ctx: CanvasContext, scene: Scene, seats: readonly number[]): Generator<void, void> {
   const { drawing } = scene
   const groups: number[][] = Array.from({ length: drawing.groupCount }, () => [])
   const groupOf = drawing.grouping()

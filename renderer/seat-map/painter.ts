@@ -1,6 +1,6 @@
 import { type Camera, type Size, sameCamera } from './camera'
 import { paintPicture, repaintSeats } from './paint'
-import { type Picture, type Scene, sectionsInstead } from './scene'
+import { type SeatMapModel, type Scene, sectionsInstead } from './scene'
 
 /**
  * Draws a venue of any size. When the camera moves, the last picture is moved and scaled at once, while a new one is
@@ -8,7 +8,7 @@ import { type Picture, type Scene, sectionsInstead } from './scene'
  */
 export interface MapPainter {
   /** Sets a new venue, theme, filter or size. */
-  show(picture: Picture, size: Size): void
+  show(picture: SeatMapModel, size: Size): void
   /** Sets a new camera. */
   move(camera: Camera): void
   /** Redraws the changed seats, at once if there are few. */
@@ -31,7 +31,7 @@ interface Layer {
 }
 
 interface Job {
-  picture: Picture
+  picture: SeatMapModel
   layer: Layer
   scene: Scene
   steps: Generator<void, void>
@@ -42,9 +42,9 @@ interface Job {
 /** Draws into canvases of its own in `box`, and calls `onPainted` whenever a new picture is shown. */
 export function createMapPainter(box: HTMLElement, onPainted?: () => void): MapPainter {
   let [front, back] = [layerIn(box), layerIn(box)]
-  let wanted: { picture: Picture; size: Size; camera: Camera } | undefined
+  let wanted: { picture: SeatMapModel; size: Size; camera: Camera } | undefined
   let camera: Camera | undefined
-  let drawn: { picture: Picture; size: Size; camera: Camera } | undefined
+  let drawn: { picture: SeatMapModel; size: Size; camera: Camera } | undefined
   let job: Job | undefined
   let isStale = false
   let frame = 0

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
-import type { Plan } from '../seat-plan/plan'
+import type { SeatPlan } from '../seat-plan/plan'
 import { wholeVenue } from './camera'
 import type { GridIndex } from './grid-index'
 import { labelsOf } from './labels'
@@ -13,7 +13,7 @@ const size = { width: 960, height: 560 }
 const fineness = 3
 
 /** The whole venue for printing, as wide as the sheet. Drawn synchronously: the browser prints without waiting for a frame. */
-export function PaperMap({ plan, grid, drawing }: { plan: Plan; grid: GridIndex; drawing: SeatDrawing }) {
+export function PaperMap({ plan, grid, drawing }: { plan: SeatPlan; grid: GridIndex; drawing: SeatDrawing }) {
   const ref = useRef<HTMLCanvasElement>(null)
   useLayoutEffect(() => {
     const ctx = ref.current?.getContext('2d')

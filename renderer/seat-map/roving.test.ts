@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { planOf, seatAt } from '../seat-plan/plan'
 import { hallSection } from '../testing/hall'
-import { type Direction, neighbour } from './roving'
+import { type ArrowDirection, neighbour } from './roving'
 
 const plan = planOf(
   [
@@ -12,7 +12,7 @@ const plan = planOf(
   [],
 )
 
-function led(areaId: string, slot: number, ...directions: Direction[]) {
+function led(areaId: string, slot: number, ...directions: ArrowDirection[]) {
   const start = seatAt(plan, { areaId, slot })
   if (start === undefined) throw new Error('no such seat')
   const end = directions.reduce((seat, direction) => neighbour(plan, seat, direction), start)

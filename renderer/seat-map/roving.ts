@@ -1,11 +1,11 @@
-import { type Plan, rowOf } from '../seat-plan/plan'
+import { type SeatPlan, rowOf } from '../seat-plan/plan'
 
-export type Direction = 'left' | 'right' | 'up' | 'down'
+export type ArrowDirection = 'left' | 'right' | 'up' | 'down'
 
 /** The weight of sideways distance, relative to forward distance, when finding the nearest seat in a direction. */
 const sidewaysCost = 2.5
 
-const directions: Record<string, Direction | undefined> = {
+const directions: Record<string, ArrowDirection | undefined> = {
   ArrowLeft: 'left',
   ArrowRight: 'right',
   ArrowUp: 'up',
@@ -13,7 +13,7 @@ const directions: Record<string, Direction | undefined> = {
 }
 
 /** The seat that a key leads to from another one: an arrow, Home or End. Undefined for every other key. */
-export function walked(plan: Plan, from: number, key: string): number | undefined {
+export function walked(plan: SeatPlan, from: number, key: string): number | undefined {
   const { first, count } = rowOf(plan, from)
   if (key === 'Home') return first
   if (key === 'End') return first + count - 1
@@ -25,7 +25,7 @@ export function walked(plan: Plan, from: number, key: string): number | undefine
  * The seat an arrow key leads to: the neighbour in the row, else the nearest one in that direction. `up` is towards
  * the stage. Where there is none, the seat itself.
  */
-export function neighbour(plan: Plan, from: number, direction: Direction): number {
+export function neighbour(plan: SeatPlan, from: number, direction: ArrowDirection): number {
   const row = rowOf(plan, from)
   if (direction === 'left' && from > row.first) return from - 1
   if (direction === 'right' && from < row.first + row.count - 1) return from + 1
@@ -33,7 +33,7 @@ export function neighbour(plan: Plan, from: number, direction: Direction): numbe
 }
 
 /** Scans every seat, once per key press: 50,000 take a third of a millisecond. */
-function nearestTowards(plan: Plan, from: number, direction: Direction): number {
+function nearestTowards(plan: SeatPlan, from: number, direction: ArrowDirection): number {
   const ahead = { left: [-1, 0], right: [1, 0], up: [0, -1], down: [0, 1] } as const
   const [dx, dy] = ahead[direction]
   const row = plan.row[from]

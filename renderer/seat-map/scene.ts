@@ -1,11 +1,11 @@
-import type { Plan } from '../seat-plan/plan'
+import type { SeatPlan } from '../seat-plan/plan'
 import type { Camera, Size } from './camera'
 import type { GridIndex } from './grid-index'
 import type { SectionOutline } from './outlines'
 import type { Palette } from './palette'
 import type { PlanLabel } from './section-names'
 
-export type Context = CanvasRenderingContext2D
+export type CanvasContext = CanvasRenderingContext2D
 
 /** Reports which seats have changed their look. */
 export interface SeatChanges {
@@ -21,16 +21,16 @@ export interface SeatDrawing {
   groupCount: number
   /** @returns a function that gives a seat's current group */
   grouping(): (index: number) => number
-  draw(ctx: Context, scene: Scene, group: number, seats: readonly number[]): void
+  draw(ctx: CanvasContext, scene: Scene, group: number, seats: readonly number[]): void
   /** Draws sections when seats are too small to tell apart. If absent, seats are drawn at any size. */
-  drawSections?(ctx: Context, scene: Scene, size: Size): Generator<void, void>
+  drawSections?(ctx: CanvasContext, scene: Scene, size: Size): Generator<void, void>
   /** Absent if the seats never change. */
   changes?: SeatChanges
 }
 
 /** Everything needed to draw the venue, except the camera. */
-export interface Picture {
-  plan: Plan
+export interface SeatMapModel {
+  plan: SeatPlan
   grid: GridIndex
   labels: readonly PlanLabel[]
   outlines: readonly SectionOutline[]
@@ -39,7 +39,7 @@ export interface Picture {
 }
 
 /** A picture with its camera. */
-export interface Scene extends Picture {
+export interface Scene extends SeatMapModel {
   camera: Camera
 }
 

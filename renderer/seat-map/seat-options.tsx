@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { angleOf, type Plan, type PlanRow } from '../seat-plan/plan'
+import { angleOf, type SeatPlan, type SeatPlanRow } from '../seat-plan/plan'
 import { classes } from '../ui/classes'
 import { type Camera, toScreen } from './camera'
 import { type SeatWords, spoken } from './seat-words'
@@ -8,9 +8,9 @@ import { type SeatWords, spoken } from './seat-words'
 export const seatOptionId = (index: number) => `seat-${index}`
 
 export interface SeatOptionsProps {
-  plan: Plan
+  plan: SeatPlan
   camera: Camera
-  row: PlanRow
+  row: SeatPlanRow
   /** The seat with the keyboard cursor; undefined while the focus is elsewhere. */
   cursor: number | undefined
   describe: (index: number) => SeatWords

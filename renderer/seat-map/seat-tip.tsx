@@ -1,4 +1,4 @@
-import type { Plan } from '../seat-plan/plan'
+import type { SeatPlan } from '../seat-plan/plan'
 import { classes } from '../ui/classes'
 import { type Camera, type Size, toScreen } from './camera'
 import type { SeatWords } from './seat-words'
@@ -16,7 +16,7 @@ export function SeatTip({
   index,
   words,
 }: {
-  plan: Plan
+  plan: SeatPlan
   camera: Camera
   size: Size
   index: number

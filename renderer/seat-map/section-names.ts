@@ -1,6 +1,6 @@
 import { folded } from '#shared/base/folded'
 import { boxAround, pointsOf } from '#shared/halls/edits/geometry'
-import type { Box, Plan, PlanArea, PlanRow } from '../seat-plan/plan'
+import type { BoundingBox, SeatPlan, PlanArea, SeatPlanRow } from '../seat-plan/plan'
 import { named } from '../ui/text'
 import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
@@ -19,7 +19,7 @@ const seatHalf = 0.4
 
 /** The sections' names, each where it covers nothing. One that has no room at `homePitch` shows when zoomed in. */
 export function sectionNames(
-  plan: Plan,
+  plan: SeatPlan,
   grid: GridIndex,
   rows: readonly PlanLabel[],
   homePitch: number,
@@ -54,7 +54,7 @@ function namesOf({ name, about }: PlanArea): string[] {
 }
 
 /** The few row letters, of thousands in a large venue, that a name near the ends of `row` could overlap. */
-function lettersBeside(plan: Plan, row: PlanRow, letters: readonly PlanLabel[]): Box[] {
+function lettersBeside(plan: SeatPlan, row: SeatPlanRow, letters: readonly PlanLabel[]): BoundingBox[] {
   const heights = ends(row).map(index => plan.y[index] ?? 0)
   const reach = 5 * plan.pitch
   const [top, bottom] = [Math.min(...heights) - reach, Math.max(...heights) + reach]
@@ -62,8 +62,8 @@ function lettersBeside(plan: Plan, row: PlanRow, letters: readonly PlanLabel[]):
 }
 
 /** The row of each section that is nearest to the top of the plan, by area index. */
-function frontRows(plan: Plan): (PlanRow | undefined)[] {
-  const front: { row: PlanRow; height: number }[] = []
+function frontRows(plan: SeatPlan): (SeatPlanRow | undefined)[] {
+  const front: { row: SeatPlanRow; height: number }[] = []
   for (const row of plan.rows) {
     const height = Math.min(...ends(row).map(index => plan.y[index] ?? 0))
     if (height < (front[row.area]?.height ?? Infinity)) front[row.area] = { row, height }
@@ -71,12 +71,12 @@ function frontRows(plan: Plan): (PlanRow | undefined)[] {
   return plan.areas.map((_, area) => front[area]?.row)
 }
 
-function ends(row: PlanRow): [first: number, last: number] {
+function ends(row: SeatPlanRow): [first: number, last: number] {
   return [row.first, row.first + row.count - 1]
 }
 
 /** Candidate positions for a section's name: above the middle of its front row, or outside either end of that row. */
-function spots(plan: Plan, row: PlanRow, name: Omit<PlanLabel, 'x' | 'y'>): PlanLabel[] {
+function spots(plan: SeatPlan, row: SeatPlanRow, name: Omit<PlanLabel, 'x' | 'y'>): PlanLabel[] {
   const [first, last] = ends(row)
   const { right: half, top } = labelBox(plan, { ...name, x: 0, y: 0 })
   const at = (index: number, x: number, y: number): PlanLabel => ({
@@ -97,14 +97,14 @@ function between(values: Float32Array, index: number): number {
 }
 
 /** The most room that a label takes on the plan. */
-export function labelBox(plan: Plan, { kind, text, x, y, fromPitch }: PlanLabel): Box {
+export function labelBox(plan: SeatPlan, { kind, text, x, y, fromPitch }: PlanLabel): BoundingBox {
   const size = kind === 'row' ? plan.pitch : (plan.pitch * roomyPitch) / fromPitch
   const width = (kind === 'row' ? 0.5 : (text.length * letter.width) / 2) * size
   const height = (letter.height / 2) * size
   return { left: x - width, right: x + width, top: y - height, bottom: y + height }
 }
 
-function isClear(plan: Plan, grid: GridIndex, box: Box, taken: readonly Box[]): boolean {
+function isClear(plan: SeatPlan, grid: GridIndex, box: BoundingBox, taken: readonly BoundingBox[]): boolean {
   let isFree = true
   grid.within(grown(box, seatHalf * plan.pitch), () => {
     isFree = false

@@ -1,6 +1,6 @@
 import { angleOf, labelOf } from '../seat-plan/plan'
 import { toScreen } from './camera'
-import { type Context, isPlain, pitchOf, type Scene } from './scene'
+import { type CanvasContext, isPlain, pitchOf, type Scene } from './scene'
 
 /** A number up to this many times too wide for its seat is squeezed to fit. */
 const widestSqueeze = 1.4
@@ -20,7 +20,7 @@ export interface Ink {
 }
 
 /** Traces a shape around each seat, turned with its row, into one path. Lengths in `trace` are in CSS pixels. */
-function shape(ctx: Context, scene: Scene, seats: readonly number[], trace: (pitch: number) => void) {
+function shape(ctx: CanvasContext, scene: Scene, seats: readonly number[], trace: (pitch: number) => void) {
   const { plan, camera } = scene
   const pitch = pitchOf(scene)
   // The canvas's only transform is the pixel ratio. Points keep the transform that they were added with.
@@ -38,7 +38,7 @@ function shape(ctx: Context, scene: Scene, seats: readonly number[], trace: (pit
 }
 
 /** Zoomed out, a seat is a few pixels: no rotation, no round corners, and no outline, which would hide the fill. */
-function plainSquare(ctx: Context, scene: Scene, seats: readonly number[], half: number, fill: string) {
+function plainSquare(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, fill: string) {
   const { plan, camera } = scene
   const own = half * pitchOf(scene)
   ctx.fillStyle = fill
@@ -48,7 +48,7 @@ function plainSquare(ctx: Context, scene: Scene, seats: readonly number[], half:
   }
 }
 
-function ink(ctx: Context, { fill, line, width = 1, dash = [] }: Ink) {
+function ink(ctx: CanvasContext, { fill, line, width = 1, dash = [] }: Ink) {
   if (fill) {
     ctx.fillStyle = fill
     ctx.fill()
@@ -62,7 +62,7 @@ function ink(ctx: Context, { fill, line, width = 1, dash = [] }: Ink) {
   }
 }
 
-export function square(ctx: Context, scene: Scene, seats: readonly number[], half: number, how: Ink) {
+export function square(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, how: Ink) {
   if (isPlain(scene)) return plainSquare(ctx, scene, seats, half, how.farOut ?? how.fill ?? '')
   shape(ctx, scene, seats, pitch => {
     // Half of a stroke lies outside the shape. Subtract it, or seats with thick rings would be larger.
@@ -73,7 +73,7 @@ export function square(ctx: Context, scene: Scene, seats: readonly number[], hal
 }
 
 /** As `square`, but round. */
-export function disc(ctx: Context, scene: Scene, seats: readonly number[], half: number, how: Ink) {
+export function disc(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, how: Ink) {
   if (isPlain(scene)) return plainSquare(ctx, scene, seats, half, how.farOut ?? how.fill ?? '')
   shape(ctx, scene, seats, pitch => {
     const own = half * pitch - (how.line ? (how.width ?? 1) / 2 : 0)
@@ -84,7 +84,7 @@ export function disc(ctx: Context, scene: Scene, seats: readonly number[], half:
 }
 
 export function circle(
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
   seats: readonly number[],
   radius: number,
@@ -97,7 +97,7 @@ export function circle(
   ink(ctx, { line, width: 1.4 })
 }
 
-export function dot(ctx: Context, scene: Scene, seats: readonly number[], radius: number, fill: string) {
+export function dot(ctx: CanvasContext, scene: Scene, seats: readonly number[], radius: number, fill: string) {
   shape(ctx, scene, seats, pitch => {
     ctx.moveTo(radius * pitch, 0)
     ctx.arc(0, 0, radius * pitch, 0, 2 * Math.PI)
@@ -105,7 +105,7 @@ export function dot(ctx: Context, scene: Scene, seats: readonly number[], radius
   ink(ctx, { fill })
 }
 
-export function cross(ctx: Context, scene: Scene, seats: readonly number[], half: number, line: string) {
+export function cross(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, line: string) {
   shape(ctx, scene, seats, pitch => {
     const own = half * pitch
     ctx.moveTo(-own, -own)
@@ -117,7 +117,7 @@ export function cross(ctx: Context, scene: Scene, seats: readonly number[], half
 }
 
 /** A stroke from the bottom left to the top right: the mark of a restricted view. */
-export function slash(ctx: Context, scene: Scene, seats: readonly number[], half: number, line: string) {
+export function slash(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, line: string) {
   shape(ctx, scene, seats, pitch => {
     ctx.moveTo(-half * pitch, half * pitch)
     ctx.lineTo(half * pitch, -half * pitch)
@@ -127,7 +127,7 @@ export function slash(ctx: Context, scene: Scene, seats: readonly number[], half
 
 /** The hands of a clock at three. */
 export function clockHands(
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
   seats: readonly number[],
   length: number,
@@ -142,12 +142,12 @@ export function clockHands(
   ink(ctx, { line, width: 1.4 })
 }
 
-export function numbers(ctx: Context, scene: Scene, seats: readonly number[], colour: string | undefined) {
+export function numbers(ctx: CanvasContext, scene: Scene, seats: readonly number[], colour: string | undefined) {
   words(ctx, scene, seats, index => labelOf(scene.plan, index), colour)
 }
 
 export function words(
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
   seats: readonly number[],
   textOf: (index: number) => string,

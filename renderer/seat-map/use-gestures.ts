@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef } from 'react'
-import type { MapView } from './map-view'
+import type { MapViewport } from './map-view'
 
 /** A rectangle of the window that is being drawn, in pixels from the map's corner. */
 export interface Frame {
@@ -20,17 +20,17 @@ export interface GestureHandlers {
    * Asked when the main button or a finger begins to drag from `start`. If it gives no drag, the map pans. A map that
    * has this handler also pans with the right button.
    */
-  dragFrom?(start: Point, event: PointerEvent): Drag | undefined
+  dragFrom?(start: PointerPosition, event: PointerEvent): Drag | undefined
 }
 
 /** What a drag does instead of panning. Points are in pixels from the map's corner. */
 export interface Drag {
-  move(to: Point): void
-  drop(at: Point): void
+  move(to: PointerPosition): void
+  drop(at: PointerPosition): void
   cancel(): void
 }
 
-interface Point {
+interface PointerPosition {
   x: number
   y: number
 }
@@ -48,7 +48,7 @@ const zoomPerPixel = { wheel: 0.0018, pinch: 0.012 }
  */
 export function useGestures(
   boxRef: RefObject<HTMLElement | null>,
-  view: MapView | undefined,
+  view: MapViewport | undefined,
   handlers: GestureHandlers,
 ): void {
   const latest = useRef(handlers)
@@ -61,8 +61,8 @@ export function useGestures(
   }, [boxRef, view])
 }
 
-function framing(start: Point, handlers: () => GestureHandlers): Drag {
-  const frameTo = (point: Point): Frame => ({
+function framing(start: PointerPosition, handlers: () => GestureHandlers): Drag {
+  const frameTo = (point: PointerPosition): Frame => ({
     left: Math.min(start.x, point.x),
     top: Math.min(start.y, point.y),
     width: Math.abs(point.x - start.x),
@@ -75,18 +75,18 @@ function framing(start: Point, handlers: () => GestureHandlers): Drag {
   }
 }
 
-function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers): () => void {
+function listen(box: HTMLElement, view: MapViewport, handlers: () => GestureHandlers): () => void {
   const ending = new AbortController()
   const { signal } = ending
-  const down = new Map<number, Point>()
-  let start: Point = { x: 0, y: 0 }
+  const down = new Map<number, PointerPosition>()
+  let start: PointerPosition = { x: 0, y: 0 }
   let doing: 'nothing' | 'pressing' | 'panning' | 'pinching' = 'nothing'
   let drag: Drag | undefined
   let pressed = { withShift: false, isMain: true }
   let wasMoved = false
   let resting: ReturnType<typeof setTimeout> | undefined
 
-  const pointOf = (event: MouseEvent): Point => {
+  const pointOf = (event: MouseEvent): PointerPosition => {
     const { left, top } = box.getBoundingClientRect()
     return { x: event.clientX - left, y: event.clientY - top }
   }
@@ -144,7 +144,7 @@ function listen(box: HTMLElement, view: MapView, handlers: () => GestureHandlers
     if (doing !== 'pressing') down.set(event.pointerId, point)
   }
 
-  function pinch(pointerId: number, before: Point, point: Point) {
+  function pinch(pointerId: number, before: PointerPosition, point: PointerPosition) {
     const [other] = [...down].filter(([id]) => id !== pointerId).map(([, own]) => own)
     if (!other) return
     const middle = { x: (point.x + other.x) / 2, y: (point.y + other.y) / 2 }

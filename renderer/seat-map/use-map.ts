@@ -7,19 +7,19 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react'
-import type { Plan } from '../seat-plan/plan'
+import type { SeatPlan } from '../seat-plan/plan'
 import type { Camera, Size } from './camera'
 import type { GridIndex } from './grid-index'
 import { labelsOf } from './labels'
-import { createMapView, type MapView } from './map-view'
+import { createMapView, type MapViewport } from './map-view'
 import { outlinesOf, type SectionOutline } from './outlines'
 import { createMapPainter, type MapPainter } from './painter'
 import { type Palette, readPalette } from './palette'
-import type { Picture, SeatDrawing } from './scene'
+import type { SeatMapModel, SeatDrawing } from './scene'
 import { roomyPitch } from './section-names'
 
 export interface MapOptions<Layout extends MapLayout> {
-  plan: Plan
+  plan: SeatPlan
   grid: GridIndex
   drawing: SeatDrawing
   /** Fits the whole venue into the available size. Passing a different function recomputes the layout. */
@@ -38,14 +38,14 @@ export interface SeatMapCanvas<Layout extends MapLayout> {
   /** The overlay for elements positioned on the plan. It moves with the camera until it is rendered again. */
   overRef: RefObject<HTMLDivElement | null>
   /** Undefined until the room for the map is known. */
-  view: MapView | undefined
+  view: MapViewport | undefined
   /** Where the camera came to rest. */
   camera: Camera | undefined
   layout: Layout | undefined
   size: Size
   outlines: readonly SectionOutline[]
   /** What is drawn; undefined until the colours are known. */
-  picture: Picture | undefined
+  picture: SeatMapModel | undefined
 }
 
 /** Draws a venue into `boxRef`, and follows its size, the theme, its seats and the camera. */
@@ -83,8 +83,8 @@ export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): S
 /** Paints `picture` into `boxRef` as `view` sees it. @param onPainted must not change; called when a picture is shown */
 export function usePainter(
   boxRef: RefObject<HTMLElement | null>,
-  view: MapView | undefined,
-  picture: Picture | undefined,
+  view: MapViewport | undefined,
+  picture: SeatMapModel | undefined,
   size: Size,
   onPainted?: () => void,
 ): void {
@@ -111,9 +111,9 @@ export function usePainter(
 const never = () => () => {}
 
 /** The view of a venue; undefined until the map's size is known. */
-function useView(plan: Plan, layout: MapLayout | undefined, size: Size): MapView | undefined {
+function useView(plan: SeatPlan, layout: MapLayout | undefined, size: Size): MapViewport | undefined {
   const { camera: home, widest } = layout ?? {}
-  const [view, setView] = useState<MapView>()
+  const [view, setView] = useState<MapViewport>()
   useLayoutEffect(() => {
     if (!home) return
     if (view) view.frame({ plan, home, widest, size })
@@ -122,7 +122,7 @@ function useView(plan: Plan, layout: MapLayout | undefined, size: Size): MapView
   return view
 }
 
-function moveOver(over: HTMLElement | null, { camera, settled }: MapView) {
+function moveOver(over: HTMLElement | null, { camera, settled }: MapViewport) {
   if (!over) return
   const x = (settled.left - camera.left) * camera.scale
   const y = (settled.top - camera.top) * camera.scale

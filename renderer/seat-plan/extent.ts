@@ -1,7 +1,7 @@
-import type { Box, Corners } from '#shared/halls/edits/geometry'
+import type { BoundingBox, Corners } from '#shared/halls/edits/geometry'
 import type { Seat } from '#shared/halls/venue'
 
-interface Seats {
+interface SeatCoordinates {
   x: Float32Array
   y: Float32Array
 }
@@ -12,7 +12,7 @@ const leastPitch = 0.7
 const nameRoom = 2
 
 /** The box around all seat centres and `shapes`. */
-export function boundsOf({ x, y }: Seats, shapes: readonly { points: Corners }[], hasNameRoom: boolean): Box {
+export function boundsOf({ x, y }: SeatCoordinates, shapes: readonly { points: Corners }[], hasNameRoom: boolean): BoundingBox {
   const corners = shapes.flatMap(shape => shape.points)
   const [left, right] = ends(
     x,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Seat } from '#shared/halls/venue'
 import { hallSection, hallStage } from '../testing/hall'
-import { angleOf, areaOf, labelOf, marksOf, type Plan, planOf, rowOf, seatAt } from './plan'
+import { angleOf, areaOf, labelOf, marksOf, type SeatPlan, planOf, rowOf, seatAt } from './plan'
 import { sectionOf } from './section'
 
 const left = hallSection({ sectionId: 'left', rows: [2, 3], at: [0, 0] })
@@ -11,7 +11,7 @@ const areas = [
   { areaId: 'r', section: right },
 ]
 
-const labelsOf = (plan: Plan) => Array.from({ length: plan.count }, (_, index) => labelOf(plan, index))
+const labelsOf = (plan: SeatPlan) => Array.from({ length: plan.count }, (_, index) => labelOf(plan, index))
 
 describe('planOf', () => {
   it('finds every seat again by its area and slot', () => {

@@ -1,5 +1,5 @@
 import type { Inventory } from '#shared/events/contract'
-import type { Box, Point } from '#shared/halls/edits/geometry'
+import type { BoundingBox, Point } from '#shared/halls/edits/geometry'
 import type { StandingArea } from '#shared/halls/plan'
 import { seatKind } from '#shared/halls/seat-kind'
 import type { Fixture, Seat, SeatKind, Section, Stage } from '#shared/halls/venue'
@@ -7,16 +7,16 @@ import { boundsOf, pitchOf } from './extent'
 import { badgeOf, createMarkList, noMarks, type SeatMarks } from './marks'
 import { inRowOrder, isPlanned, turnAt } from './row-order'
 
-export type { Box, SeatMarks }
+export type { BoundingBox, SeatMarks }
 
 /** A seated area of the venue with its geometry. */
-export interface SeatedArea {
+export interface SeatPlanArea {
   areaId: string
   section: Section
 }
 
 /** A row of seats, stored consecutively in the plan's arrays from left to right. */
-export interface PlanRow {
+export interface SeatPlanRow {
   label: string
   /** Index into `Plan.areas`. */
   area: number
@@ -39,7 +39,7 @@ export interface PlanArea {
  * The position of every seat in a venue, in typed arrays by seat index: 50,000 seats are 1.4 MB, and a loop over them
  * takes under a millisecond. Lengths are in the units of the venue's plan.
  */
-export interface Plan {
+export interface SeatPlan {
   count: number
   x: Float32Array
   y: Float32Array
@@ -66,14 +66,14 @@ export interface Plan {
    */
   badges: Map<number, Point>
   zones: string[]
-  rows: PlanRow[]
+  rows: SeatPlanRow[]
   areas: PlanArea[]
   stages: readonly Stage[]
   /** What is drawn besides seats and `stages`. */
   fixtures: readonly Fixture[]
   standing: readonly StandingArea[]
   /** The bounding box of all seat centres and shapes. */
-  bounds: Box
+  bounds: BoundingBox
   /** From one seat's middle to the next one's in its row: how large a seat can be drawn. */
   pitch: number
 }
@@ -88,7 +88,7 @@ export const seatKinds: readonly SeatKind[] = seatKind.options
 /** Builds the plan of a venue from the terminal's feed. Its `areas` are those with numbered seats. */
 export function planOfInventory(
   inventory: Pick<Inventory, 'areas' | 'stages' | 'fixtures' | 'standing'>,
-): Plan {
+): SeatPlan {
   const seated = inventory.areas.flatMap(({ area: { areaId }, sectionJson }) =>
     sectionJson === undefined ? [] : [{ areaId, section: JSON.parse(sectionJson) as Section }],
   )
@@ -97,15 +97,15 @@ export function planOfInventory(
 
 /** Lays out the seats of `areas`. Each row is stored from left to right, however it is numbered. */
 export function planOf(
-  areas: readonly SeatedArea[],
+  areas: readonly SeatPlanArea[],
   stages: readonly Stage[],
   { fixtures = [], standing = [] }: Pick<Inventory, 'fixtures' | 'standing'> = {},
-): Plan {
+): SeatPlan {
   const count = areas.reduce((sum, { section }) => sum + seatCount(section), 0)
   // There are at most as many rows, labels or marks as seats.
   const indexes = () => (count < 0xffff ? new Uint16Array(count) : new Uint32Array(count))
-  const lists: Lists = { labels: new Map(), marks: createMarkList(), rows: [] }
-  const plan: Plan = {
+  const lists: SeatPlanLists = { labels: new Map(), marks: createMarkList(), rows: [] }
+  const plan: SeatPlan = {
     count,
     x: new Float32Array(count),
     y: new Float32Array(count),
@@ -138,7 +138,7 @@ export function planOf(
 }
 
 /** What is collected while a plan is laid out. */
-interface Lists {
+interface SeatPlanLists {
   labels: Map<string, number>
   marks: ReturnType<typeof createMarkList>
   rows: (readonly Seat[])[]
@@ -148,7 +148,7 @@ function seatCount(section: Section): number {
   return section.rows.reduce((sum, row) => sum + row.seats.length, 0)
 }
 
-function addArea(plan: Plan, { areaId, section }: SeatedArea, lists: Lists) {
+function addArea(plan: SeatPlan, { areaId, section }: SeatPlanArea, lists: SeatPlanLists) {
   const slots = section.rows.reduce(
     (most, row) => row.seats.reduce((max, seat) => Math.max(max, seat.slot), most),
     -1,
@@ -165,10 +165,10 @@ function addArea(plan: Plan, { areaId, section }: SeatedArea, lists: Lists) {
 }
 
 function addRow(
-  plan: Plan,
+  plan: SeatPlan,
   area: PlanArea,
   { label, isTable, seats }: { label: string; isTable?: boolean | undefined; seats: readonly Seat[] },
-  { labels, marks, rows }: Lists,
+  { labels, marks, rows }: SeatPlanLists,
 ) {
   const before = plan.rows.at(-1)
   const first = before ? before.first + before.count : 0
@@ -191,7 +191,7 @@ function addRow(
   })
 }
 
-function addSeat(plan: Plan, area: PlanArea, seat: Seat, index: number, badge: Point | undefined) {
+function addSeat(plan: SeatPlan, area: PlanArea, seat: Seat, index: number, badge: Point | undefined) {
   plan.x[index] = (badge ?? seat).x
   plan.y[index] = (badge ?? seat).y
   plan.zone[index] = zoneIndex(plan, seat.zone)
@@ -203,42 +203,42 @@ function addSeat(plan: Plan, area: PlanArea, seat: Seat, index: number, badge: P
   if (badge) plan.badges.set(index, { x: seat.x, y: seat.y })
 }
 
-function zoneIndex(plan: Plan, zone: string): number {
+function zoneIndex(plan: SeatPlan, zone: string): number {
   const known = plan.zones.indexOf(zone)
   return known >= 0 ? known : plan.zones.push(zone) - 1
 }
 
 /** How far a seat is turned with its row, in radians. */
-export function angleOf(plan: Plan, index: number): number {
+export function angleOf(plan: SeatPlan, index: number): number {
   return (plan.turn[index] ?? 0) / turnsPerRadian
 }
 
 /** What is printed as a seat's number. */
-export function labelOf(plan: Plan, index: number): string {
+export function labelOf(plan: SeatPlan, index: number): string {
   return plan.labelNames[plan.label[index] ?? -1] ?? ''
 }
 
 /** What a manager has noted about a seat. `insteadOf` lists slots of the seat's area. */
-export function marksOf(plan: Plan, index: number): SeatMarks {
+export function marksOf(plan: SeatPlan, index: number): SeatMarks {
   return plan.marks[plan.mark[index] ?? 0] ?? noMarks
 }
 
 /** The row of a seat. */
-export function rowOf(plan: Plan, index: number): PlanRow {
+export function rowOf(plan: SeatPlan, index: number): SeatPlanRow {
   const row = plan.rows[plan.row[index] ?? -1]
   if (!row) throw new RangeError(`No seat ${index} on this plan`)
   return row
 }
 
 /** The area a seat belongs to. */
-export function areaOf(plan: Plan, index: number): PlanArea {
+export function areaOf(plan: SeatPlan, index: number): PlanArea {
   const area = plan.areas[rowOf(plan, index).area]
   if (!area) throw new RangeError(`No seat ${index} on this plan`)
   return area
 }
 
 /** The seat at a slot of an area, or undefined when this plan has none there. */
-export function seatAt(plan: Plan, place: { areaId: string; slot: number }): number | undefined {
+export function seatAt(plan: SeatPlan, place: { areaId: string; slot: number }): number | undefined {
   const area = plan.areas.find(({ areaId }) => areaId === place.areaId)
   const index = area?.indexOfSlot[place.slot] ?? -1
   return index < 0 ? undefined : index

@@ -1,5 +1,5 @@
 import type { Seat, Section } from '#shared/halls/venue'
-import { labelOf, marksOf, type Plan, type PlanArea, seatKinds } from './plan'
+import { labelOf, marksOf, type SeatPlan, type PlanArea, seatKinds } from './plan'
 
 /** Coordinates are rounded to a thousandth of a seat: the precision of a 32-bit float at the edge of a plan. */
 const perSeat = 1_000
@@ -10,7 +10,7 @@ const unpacked = new WeakMap<PlanArea, WeakRef<Section>>()
  * Unpacks an area of `plan` into a section with seat objects, for rules that examine each seat. Weakly cached: returns
  * the same object while it is in use, and rebuilds it after garbage collection.
  */
-export function sectionOf(plan: Plan, area: PlanArea): Section {
+export function sectionOf(plan: SeatPlan, area: PlanArea): Section {
   const known = unpacked.get(area)?.deref()
   if (known) return known
   const number = plan.areas.indexOf(area)
@@ -30,7 +30,7 @@ export function sectionOf(plan: Plan, area: PlanArea): Section {
   return section
 }
 
-function seatOf(plan: Plan, index: number): Seat {
+function seatOf(plan: SeatPlan, index: number): Seat {
   const companionOf = plan.companions.get(index)
   return {
     slot: plan.slot[index] ?? 0,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import { type Given, nobody, type StepName, stepsAlone, takesApproval } from '#shared/users/approvals'
+import { type ApprovalFacts, nobody, type StepName, stepsAlone, takesApproval } from '#shared/users/approvals'
 import type { Approver } from '#shared/users/approvals-contract'
 import { pin } from '#shared/users/pin'
 import { mayCall } from '#shared/users/roles'
@@ -14,7 +14,7 @@ import { useSession, useUser } from './session'
 const useApprovers = create<{ approvers?: readonly Approver[]; last?: string }>(() => ({}))
 
 /** Whether the signed-in user needs a supervisor's approval for `step`. */
-export function needsApproval(step: StepName, given?: Given): boolean {
+export function needsApproval(step: StepName, given?: ApprovalFacts): boolean {
   const session = useSession.getState()
   const role = session.status === 'signed-in' ? session.user.role : undefined
   return takesApproval(step, given) && !mayCall('manager', role)
@@ -27,7 +27,7 @@ export function needsApproval(step: StepName, given?: Given): boolean {
  * @returns `fields` for `ApprovalFields`, and `approve`, which resolves to the approval to send with the step
  *   (undefined if none is needed) or rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`.
  */
-export function useSupervisor(step: StepName, given?: Given) {
+export function useSupervisor(step: StepName, given?: ApprovalFacts) {
   const user = useUser()
   const isNeeded = takesApproval(step, given) && !mayCall('manager', user?.role)
   const { approvers, last } = useApprovers()

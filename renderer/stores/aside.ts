@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import type { StandingBasket } from '#shared/selling/baskets-contract'
+import type { BasketSummary } from '#shared/selling/baskets-contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
 /** Baskets that were put aside at any till, oldest first. `openUntil` is their deadline. */
-export const useAside = create<{ baskets: readonly StandingBasket[] }>(() => ({ baskets: [] }))
+export const useAside = create<{ baskets: readonly BasketSummary[] }>(() => ({ baskets: [] }))
 
 export const followAside = () =>
   followInto(

@@ -6,14 +6,14 @@ import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
 /** A basket with its deadline on this page's own monotonic clock (`performance.now()`, milliseconds). */
-export interface OpenBasket extends Basket {
+export interface DisplayedBasket extends Basket {
   deadlineAt: number
 }
 
 /** This terminal's open baskets, in every one of its windows. */
 export interface BasketsState {
   known: boolean
-  byId: ReadonlyMap<string, OpenBasket>
+  byId: ReadonlyMap<string, DisplayedBasket>
   /** Completed sales that the terminal recovered at its restart. Listed until the next sale. */
   recovered: readonly SaleReceipt[]
   /** Other sales and steps that the terminal's stop interrupted. Listed until a cashier has read them. */
@@ -45,7 +45,7 @@ export function basketsById(
   baskets: readonly Basket[],
   now: number,
   before: BasketsState['byId'],
-): ReadonlyMap<string, OpenBasket> {
+): ReadonlyMap<string, DisplayedBasket> {
   return new Map(
     baskets.map(basket => {
       const known = before.get(basket.basketId)?.lines ?? []

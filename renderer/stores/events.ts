@@ -53,14 +53,14 @@ export function useProgramme(): EventsState<AnnouncedEvent> {
 /** The shortest time between two updates of the list: nobody reads faster. */
 const pictureMs = 200
 
-type Change<Row> = { changed: readonly Row[]; removed: readonly string[] }
+type RowChanges<Row> = { changed: readonly Row[]; removed: readonly string[] }
 
 /** The feed resends an event at each of its sales, so updates are batched. */
 function followList<Row extends AnnouncedEvent>(
-  open: FeedOptions<{ events: readonly Row[] }, Change<Row>>['open'],
+  open: FeedOptions<{ events: readonly Row[] }, RowChanges<Row>>['open'],
   update: (next: (state: EventsState<Row>) => EventsState<Row>) => void,
 ): () => void {
-  let waiting: Change<Row>[] = []
+  let waiting: RowChanges<Row>[] = []
   let shownAt = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   const show = () => {

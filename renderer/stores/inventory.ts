@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import type { Inventory, InventoryChange } from '#shared/events/contract'
-import { type Plan, planOf, planOfInventory } from '../seat-plan/plan'
+import { type SeatPlan, planOf, planOfInventory } from '../seat-plan/plan'
 import { terminal } from '../transport'
 import { followFeed } from './follow-feed'
 import { changesTogether, withInventoryChange } from './inventory-change'
@@ -15,7 +15,7 @@ export type InventoryState =
   | { status: 'not-found'; eventId: string }
 
 /** A venue with its seat positions: `plan` is built from the sections of its areas. */
-export type PlannedInventory = Inventory & { plan: Plan }
+export type PlannedInventory = Inventory & { plan: SeatPlan }
 
 export const useInventory = create<InventoryState>(() => ({ status: 'none' }))
 
@@ -44,7 +44,7 @@ export function areasNow(): Inventory['areas'] {
 const noPlan = planOf([], [])
 
 /** The seat plan of the venue on the screen, as a hook. Sales do not change the object. */
-export function useSeatPlan(): Plan {
+export function useSeatPlan(): SeatPlan {
   return useInventory(state => (state.status === 'shown' ? state.inventory.plan : noPlan))
 }
 

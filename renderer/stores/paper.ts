@@ -1,12 +1,12 @@
 import { create } from 'zustand'
-import type { PaperDesk } from '#shared/paper/contract'
+import type { PrintStatus } from '#shared/paper/contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
 /** This terminal's printer and what it prints. */
-export type PaperState = { known: false } | ({ known: true } & PaperDesk)
+export type PrintState = { known: false } | ({ known: true } & PrintStatus)
 
-export const usePaper = create<PaperState>(() => ({ known: false }))
+export const usePaper = create<PrintState>(() => ({ known: false }))
 
 export const followPaper = () =>
   followInto(

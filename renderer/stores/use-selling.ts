@@ -4,19 +4,19 @@ import { type ConnectionState, useConnection } from '../transport'
 import { useTerminal } from './terminal'
 
 /** Whether this till can sell now. If not: why, and since when if that is known (an instant or epoch milliseconds). */
-export type Selling =
+export type SellingStatus =
   | { is: 'possible' }
   | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number | undefined }
 
 /** Whether selling is possible, as a hook. */
-export function useSelling(): Selling {
+export function useSelling(): SellingStatus {
   const connection = useConnection()
   const status = useTerminal(state => state.status)
   return sellingOf(connection, status)
 }
 
 /** Whether selling is possible now, outside React. */
-export function sellingNow(): Selling {
+export function sellingNow(): SellingStatus {
   return sellingOf(useConnection.getState(), useTerminal.getState().status)
 }
 
@@ -33,7 +33,7 @@ export function onSellingAgain(listener: () => void): void {
 }
 
 /** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
-function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): Selling {
+function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): SellingStatus {
   if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }
   if (status && stoppedPhases.includes(status.phase))
     return { is: 'stopped', since: status.wasStoppedAtStart ? undefined : status.since }

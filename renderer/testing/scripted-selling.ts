@@ -3,17 +3,17 @@ import type { TicketLine } from '#shared/orders/order'
 import type { Basket, SaleReceipt } from '#shared/selling/contract'
 import { createOutcomes } from '../sale/outcomes'
 
-type Selling = TerminalClient['selling']
-type Step =
+type SellingClient = TerminalClient['selling']
+type ScriptedStep =
   | ('hold' | 'retype' | 'drop' | 'release')
   | ('commit' | 'sellAtOnce' | 'sellGoods' | 'settle' | 'beginPayment' | 'reserve' | 'invoice')
-type Answer<S extends Step> = Awaited<ReturnType<Selling[S]>>
+type ScriptedAnswer<S extends ScriptedStep> = Awaited<ReturnType<SellingClient[S]>>
 
 /** A pending call to the terminal. The test decides when and how it is answered. */
-export interface Call<S extends Step = Step> {
+export interface ScriptedCall<S extends ScriptedStep = ScriptedStep> {
   step: S
   input: unknown
-  answer(value: Answer<S>): Promise<void>
+  answer(value: ScriptedAnswer<S>): Promise<void>
   refuse(failure: Error): Promise<void>
 }
 
@@ -22,15 +22,15 @@ export interface Call<S extends Step = Step> {
  * call is pending. The code behind the contract is tested on real etcd.
  */
 export function scriptedSelling() {
-  const calls: Call[] = []
-  const untaken: Call[] = []
+  const calls: ScriptedCall[] = []
+  const untaken: ScriptedCall[] = []
   let wake = () => {}
 
   const take =
-    (step: Step) =>
+    (step: ScriptedStep) =>
     (input: unknown): Promise<never> =>
       new Promise((resolve, reject) => {
-        const call: Call = {
+        const call: ScriptedCall = {
           step,
           input,
           answer: value => then(() => resolve(value as never)),
@@ -42,11 +42,11 @@ export function scriptedSelling() {
       })
 
   /** The next call that was not taken yet; it must be a `step`. */
-  const next = async <S extends Step>(step: S): Promise<Call<S>> => {
+  const next = async <S extends ScriptedStep>(step: S): Promise<ScriptedCall<S>> => {
     if (untaken.length === 0) await new Promise<void>(resolve => (wake = resolve))
     const call = untaken.shift()
     if (call?.step !== step) throw new Error(`The page called ${call?.step}, not ${step}`)
-    return call as Call<S>
+    return call as ScriptedCall<S>
   }
 
   const selling = {

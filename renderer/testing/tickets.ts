@@ -1,5 +1,5 @@
 import type { TicketLine } from '#shared/orders/order'
-import type { Picked } from '../sale/rules/picks'
+import type { PickedTickets } from '../sale/rules/picks'
 
 /** A held seat, `Row F, seat 9` for slot 9. */
 export function heldSeat(slot: number, more: Partial<TicketLine> = {}): TicketLine {
@@ -34,7 +34,7 @@ export function heldPlace(slot: number, more: Partial<TicketLine> = {}): TicketL
 }
 
 /** Places that were picked and are not held. */
-export function picked(count: number, more: Partial<Picked> = {}): Picked {
+export function picked(count: number, more: Partial<PickedTickets> = {}): PickedTickets {
   return {
     eventId: 'suites',
     eventName: 'Winter Suites',

@@ -2,7 +2,7 @@ import { type ClientLink, createORPCClient } from '@orpc/client'
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
 import { callFailure, Disconnected } from './failures'
-import { ForeignTerminal, type Line, type NoContext, type OpenLine } from './line'
+import { ForeignTerminal, type TransportConnection, type NoContext, type OpenLine } from './line'
 import { aborted, pause } from './waiting'
 
 /**
@@ -43,7 +43,7 @@ export function createConnection(open: OpenLine): TerminalConnection {
   })
   const state = create<ConnectionState>(() => connecting(false))
   const closed = new AbortController()
-  let line: Line | undefined
+  let line: TransportConnection | undefined
 
   const link: ClientLink<NoContext> = {
     call: async (path, input, options) => {
@@ -78,7 +78,7 @@ export function createConnection(open: OpenLine): TerminalConnection {
     if (now.status === 'connecting' && now.isForeign !== isForeign) state.setState({ ...now, isForeign })
   }
 
-  async function openAndGreet(greet: Greet): Promise<Line> {
+  async function openAndGreet(greet: Greet): Promise<TransportConnection> {
     const opened = await open()
     try {
       await greet(clientOver({ call: (path, input, options) => callOn(opened, path, input, options) }))
@@ -97,7 +97,7 @@ export function createConnection(open: OpenLine): TerminalConnection {
   }
 }
 
-async function callOn(line: Line, ...[path, input, options]: Parameters<ClientLink<NoContext>['call']>) {
+async function callOn(line: TransportConnection, ...[path, input, options]: Parameters<ClientLink<NoContext>['call']>) {
   try {
     const answer = await line.link.call(path, input, options)
     return isFeed(answer) ? guarded(answer, line) : answer
@@ -111,7 +111,7 @@ function isFeed(answer: unknown): answer is AsyncIterable<unknown> {
 }
 
 /** Wraps `feed`, so that errors during iteration also become a `CallFailure`. */
-async function* guarded(feed: AsyncIterable<unknown>, line: Line) {
+async function* guarded(feed: AsyncIterable<unknown>, line: TransportConnection) {
   try {
     yield* feed
   } catch (error) {

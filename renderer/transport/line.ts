@@ -4,7 +4,7 @@ import type { ClientLink } from '@orpc/client'
 export type NoContext = Record<never, never>
 
 /** One connection to the terminal, from when it opened until it broke. */
-export interface Line {
+export interface TransportConnection {
   readonly link: ClientLink<NoContext>
   /** Aborts when the line has broken or was closed, before any call on it rejects for that reason. */
   readonly broken: AbortSignal
@@ -12,7 +12,7 @@ export interface Line {
 }
 
 /** Opens a line. Rejects if the terminal is unreachable, or with `ForeignTerminal` if another server answers. */
-export type OpenLine = () => Promise<Line>
+export type OpenLine = () => Promise<TransportConnection>
 
 /** A different server answers at the address of this page's terminal. */
 export class ForeignTerminal extends Error {

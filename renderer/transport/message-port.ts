@@ -1,5 +1,5 @@
 import { RPCLink } from '@orpc/client/message-port'
-import type { Line, OpenLine } from './line'
+import type { TransportConnection, OpenLine } from './line'
 
 /** What the preload script puts into the page of the desktop host. */
 export interface DesktopBridge {
@@ -42,7 +42,7 @@ export function overMessagePort(bridge: DesktopBridge): OpenLine {
 }
 
 /** A line over a port that is there already. */
-export function lineOver(port: MessagePort): Line {
+export function lineOver(port: MessagePort): TransportConnection {
   const broken = new AbortController()
   // Registered before the link's listener, to distinguish calls that the link rejects from the terminal's errors.
   port.addEventListener('close', () => broken.abort())

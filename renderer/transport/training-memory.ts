@@ -4,7 +4,7 @@ const asideName = 'ticketcd.training-aside'
 /** What a window remembers in a training and out of it alike: its key to the till, its user and its language. */
 const isCommon = (name: string) => /^ticketcd\.(page-key|session|language|training)/.test(name)
 
-type Memory = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>
+type TrainingStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>
 
 /** The training that this page is in. It never changes: to enter or leave, the page loads again. */
 export const trainingId: string | undefined = globalThis.sessionStorage?.getItem(trainingName) ?? undefined
@@ -21,7 +21,7 @@ export function reloadInto(wanted: string | undefined): void {
  * Puts the window's memory of real sales aside when it has entered a training, and brings it back in place of the
  * training's when it has left. Call it before anything reads that memory.
  */
-export function changeMemory(memory: Memory): void {
+export function changeMemory(memory: TrainingStorage): void {
   const aside = memory.getItem(asideName)
   const isTraining = memory.getItem(trainingName) !== null
   if (isTraining === (aside !== null)) return

@@ -7,7 +7,7 @@ export function nextTryInMs(tries: number): number {
 }
 
 /** The clock, the wait and the progress callbacks for retries. */
-export interface Waiting {
+export interface RetryOptions {
   /** Epoch milliseconds. */
   now: () => number
   /** Waits `ms`, or less when there is reason to retry at once. */
@@ -23,7 +23,7 @@ export interface Waiting {
  */
 export async function untilAnswered<T>(
   ask: () => Promise<T>,
-  { now, wait, onTry, onNoAnswer }: Waiting,
+  { now, wait, onTry, onNoAnswer }: RetryOptions,
 ): Promise<T> {
   for (let tries = 1; ; tries++) {
     onTry?.()

@@ -5,7 +5,7 @@ import { TextField } from './field'
 import { Select } from './select'
 import { approvalText } from './text'
 
-interface Typed {
+interface ApprovalInputs {
   username: string
   pin: string
   /** Why the cashier goes on alone. */
@@ -21,9 +21,9 @@ export function ApprovalFields(props: {
   /** The form has a field for the reason already. */
   hasReason?: boolean
   label?: string
-  value: Typed
+  value: ApprovalInputs
   error?: string | undefined
-  onValue(value: Typed): void
+  onValue(value: ApprovalInputs): void
 }) {
   const { approvers, mayBeAlone, hasReason, label = approvalText.by, value, error, onValue } = props
   if (approvers?.length === 0 && !mayBeAlone) return <p className="text-ink-soft">{approvalText.nobody}</p>

@@ -5,7 +5,7 @@ type Each<Text extends string> = Text extends `${infer First}${infer Rest}` ? Fi
 /** Chrome keeps Alt+D, Alt+E and Alt+F for itself. */
 type AltLetter = Each<'ABCGHIJKLMNOPQRSTUVWXYZ'>
 type FunctionKey = `F${Each<'123456789'> | 10}`
-type Named =
+type NamedKey =
   | `Arrow${'Up' | 'Down' | 'Left' | 'Right'}`
   | `Page${'Up' | 'Down'}`
   | ('Enter' | 'Escape' | 'Backspace' | 'Delete')
@@ -16,14 +16,14 @@ type Named =
  */
 export type Chord =
   | `Alt+${AltLetter | 'PageUp' | 'PageDown'}`
-  | `${'' | 'Shift+' | 'Ctrl+'}${FunctionKey | Named}`
+  | `${'' | 'Shift+' | 'Ctrl+'}${FunctionKey | NamedKey}`
   | `Ctrl+${Each<'DHKOPSYZ'> | 'Shift+Z'}`
   | Each<'0123456789.,/?+-*'>
 
-export type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey'>
+export type ChordEvent = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey'>
 
 /** Names a press: `Ctrl+K`, `Shift+F1`, `?`. Symbols omit Shift, which depends on the layout. Command is Ctrl. */
-export function chordOf(press: Press): string {
+export function chordOf(press: ChordEvent): string {
   const { ctrlKey, metaKey, altKey, shiftKey } = press
   const key = latinKey(press)
   const isLetter = /^[a-z]$/i.test(key)
@@ -42,7 +42,7 @@ export function chordOf(press: Press): string {
 export type ByChord<Action> = Partial<Record<Chord, Action>>
 
 /** The entry of `keys` for a press. */
-export const entryFor = <Action>(keys: ByChord<Action>, press: Press): Action | undefined =>
+export const entryFor = <Action>(keys: ByChord<Action>, press: ChordEvent): Action | undefined =>
   keys[chordOf(press) as Chord]
 
 /** A chord as assistive technology names it. */

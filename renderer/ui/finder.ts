@@ -1,5 +1,5 @@
 /** Something that was found, to be opened from the command palette. */
-export interface Found {
+export interface SearchResult {
   /** Unique among its finder's results. */
   id: string
   title: string
@@ -20,7 +20,7 @@ export interface Finder {
   /** The screen that opens its results. The finder is used only if the user has that screen. */
   screen: string
   /** The matches for `text`, best first; `signal` aborts when the text changes. */
-  find(text: string, signal: AbortSignal): Promise<readonly Found[]>
+  find(text: string, signal: AbortSignal): Promise<readonly SearchResult[]>
 }
 
 /** Enough results of one kind to choose from; typing more narrows the search. */

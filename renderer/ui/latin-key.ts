@@ -1,4 +1,4 @@
-type Press = Pick<KeyboardEvent, 'key' | 'code'> &
+type LayoutKeyEvent = Pick<KeyboardEvent, 'key' | 'code'> &
   Partial<Pick<KeyboardEvent, 'altKey' | 'ctrlKey' | 'keyCode'>>
 
 const takesText =
@@ -12,7 +12,7 @@ export const isMac = () => /^Mac/.test(globalThis.navigator?.platform ?? '')
  *
  * @param isTyping the focus is in a text field, where Option is how a Mac types `@`, `€` or `ç`
  */
-export function latinKey(press: Press, { onMac = isMac(), isTyping = isInField() } = {}): string {
+export function latinKey(press: LayoutKeyEvent, { onMac = isMac(), isTyping = isInField() } = {}): string {
   const { key, code, altKey, ctrlKey, keyCode = 0 } = press
   const atItsPlace = /^Key([A-Z])$/.exec(code)?.[1]
   const isOption = onMac && altKey && !ctrlKey

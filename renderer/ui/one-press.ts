@@ -3,15 +3,15 @@ import { chordOf } from './chord'
 /** Two presses of the same key within this time count as one. */
 const onePressMs = 500
 
-interface Press {
+interface TimedChord {
   chord: string
   at: number
 }
 
-let latest: Press | undefined
+let latest: TimedChord | undefined
 /** The key that was pressed last. It differs from `latest` while earlier keys wait for their turn. */
 let lastPressed: string | undefined
-let answer: Press | undefined
+let answer: TimedChord | undefined
 
 /** Records `event` as the key being handled. */
 export function carriesOut(event: KeyboardEvent): void {

@@ -2,13 +2,13 @@ import { likelyTenders } from '#shared/base/money'
 import { cashText, formatMoney } from './text'
 
 /** An amount that a customer may hand over, and its change. */
-export interface Tender {
+export interface CashTender {
   tenderedMinor: number
   changeMinor: number
 }
 
 /** The exact sum first, then the amounts that a customer is likely to hand over. */
-export function quickTenders(totalMinor: number, currency: string): Tender[] {
+export function quickTenders(totalMinor: number, currency: string): CashTender[] {
   return [totalMinor, ...likelyTenders(totalMinor, currency)].map(tenderedMinor => ({
     tenderedMinor,
     changeMinor: tenderedMinor - totalMinor,

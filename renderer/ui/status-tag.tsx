@@ -18,9 +18,9 @@ import { Tag, type Tone } from './chip'
 import { stateWords } from './text'
 import { ordersText } from './text/later'
 
-type Status = Order['status']
+type OrderStatus = Order['status']
 
-const looks: Record<Status, { tone: Tone; icon: ReactNode }> = {
+const looks: Record<OrderStatus, { tone: Tone; icon: ReactNode }> = {
   sold: { tone: 'ok', icon: <CircleCheck size={12} aria-hidden /> },
   reserved: { tone: 'accent', icon: <Clock size={12} aria-hidden /> },
   paying: { tone: 'warn', icon: <CreditCard size={12} aria-hidden /> },
@@ -60,7 +60,7 @@ export const refundedIn = (order: Order): Refunded =>
     leftAsDonationMinor: leftAsDonationMinor(order),
   })
 
-export const statusWords = (status: Status, refunded: Refunded): string =>
+export const statusWords = (status: OrderStatus, refunded: Refunded): string =>
   status === 'sold' && refunded
     ? {
         all: ordersText.refunded,
@@ -77,7 +77,7 @@ export const isCancelledByFile = ({ terminalId, status, events }: OrderRow): boo
 
 /** An order's state as words and a shape; the colour only supports them. */
 export function StatusTag(props: {
-  status: Status
+  status: OrderStatus
   invoiced: boolean
   /** Whether part or all of the money was refunded. */
   refunded?: Refunded

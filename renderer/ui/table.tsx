@@ -4,7 +4,7 @@ import { classes } from './classes'
 
 const spareLook = 'max-xl:hidden'
 
-export interface Column<Row> {
+export interface DataTableColumn<Row> {
   /** Unique in the table. */
   id: string
   /** Empty for a column that needs no heading, such as buttons. */
@@ -20,7 +20,7 @@ export interface Column<Row> {
 export interface TableProps<Row> {
   /** What the table shows, read out before it. */
   caption: string
-  columns: readonly Column<Row>[]
+  columns: readonly DataTableColumn<Row>[]
   rows: readonly Row[]
   rowKey(row: Row): string
   /** Shown instead of the rows when there are none. */
@@ -73,7 +73,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
 /** A row is drawn again only when it or the columns are new. */
 const TableRow = memo(PlainRow) as typeof PlainRow
 
-function PlainRow<Row>({ row, columns }: { row: Row; columns: readonly Column<Row>[] }) {
+function PlainRow<Row>({ row, columns }: { row: Row; columns: readonly DataTableColumn<Row>[] }) {
   return (
     <tr className="not-print:hover:bg-hover/60 print:break-inside-avoid">
       {columns.map(column => (

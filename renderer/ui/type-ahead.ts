@@ -1,5 +1,5 @@
 /** A user input that may have to wait for its turn: a key or a click. */
-export interface Act {
+export interface TypeAheadAction {
   /** The promise that the act must wait for now, if any. It resolves to whether the queued acts still apply. */
   awaited(): Promise<boolean> | undefined
   carryOut(): void
@@ -16,7 +16,7 @@ export interface TypeAheadOptions {
 
 export interface TypeAhead {
   /** @returns whether `act` was queued; if not, the caller must carry it out */
-  keep(act: Act): boolean
+  keep(act: TypeAheadAction): boolean
   /** Whether any act is queued. */
   isKeeping(): boolean
   /** Drops the queued acts. */
@@ -33,7 +33,7 @@ const nextTask = () => new Promise(resolve => setTimeout(resolve))
  */
 export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
   const { shown = nextTask, onForgotten, longestMs = longestWaitMs } = options
-  let kept: Act[] = []
+  let kept: TypeAheadAction[] = []
   let isCarryingOut = false
   /** An act was carried out in this turn of the event loop, and the screen does not show it yet. */
   let isFresh = false

@@ -3,12 +3,12 @@
 /** For each draft that waits, the address of its screen. */
 export const draftScreens = new Map<string, string>()
 
-type Field = HTMLInputElement | HTMLTextAreaElement
+type TextInputElement = HTMLInputElement | HTMLTextAreaElement
 /** The fields that somebody has typed into since their form was last sent, each with its text before that. */
-const typedInto = new Map<Field, string>()
+const typedInto = new Map<TextInputElement, string>()
 
 /** The counter keeps its own sale, some forms keep their own drafts, and nobody misses a search or a password. */
-const isWorthKeeping = (field: Field) =>
+const isWorthKeeping = (field: TextInputElement) =>
   field.closest('main form:not([data-keeps-draft])') &&
   !field.matches('[type=password], search *') &&
   !location.hash.startsWith('#/counter')

@@ -4,13 +4,13 @@ import { useAction } from './use-action'
 import { useKeptDraft } from './use-kept-draft'
 
 /** What is wrong with a form, by the name of the field. */
-export type Problems = Partial<Record<string, string>>
+export type FormProblems = Partial<Record<string, string>>
 
 /**
  * Shows a form's problems from its first Enter on, and sends it only when it has none.
  * @param send gets the value of the button that was pressed
  */
-export function useChecked<Found extends Problems>(
+export function useChecked<Found extends FormProblems>(
   findProblems: () => Found,
   send: (button: string) => unknown,
 ) {
@@ -31,7 +31,7 @@ export function useChecked<Found extends Problems>(
 
 interface FormOptions<Draft, Made> {
   blank(): Draft
-  problemsOf(draft: Draft): Problems
+  problemsOf(draft: Draft): FormProblems
   send(draft: Draft): Promise<Made>
   onFailed?(): void
   /** Under this name the draft outlasts a visit to another screen. */

@@ -9,7 +9,7 @@ import { isPaletteOpen } from './overlay'
 /** What keys do while a part is on the screen. */
 export type OwnKeys = ByChord<(() => void) | undefined>
 
-interface Part {
+interface KeyScope {
   keys: OwnKeys
   isQuestion: boolean
   root: RefObject<HTMLElement | null>
@@ -22,7 +22,7 @@ const useTakers = create<{ ofEnter: number }>(() => ({ ofEnter: 0 }))
 export const useIsEnterTaken = (): boolean => useTakers(({ ofEnter }) => ofEnter > 0)
 
 /** The parts on the screen that handle keys. The most recently opened has priority. */
-const parts: Part[] = []
+const parts: KeyScope[] = []
 
 /**
  * Gives a part of the screen its own keys while it is mounted, ahead of the counter's key table. Dialogs and menus keep
@@ -36,7 +36,7 @@ export function useOwnKeys<Root extends HTMLElement = HTMLElement>(
   isQuestion = false,
 ): RefObject<Root | null> {
   const root = useRef<Root>(null)
-  const own = useRef<Part>({ keys, isQuestion, root })
+  const own = useRef<KeyScope>({ keys, isQuestion, root })
   own.current.keys = keys
   useLayoutEffect(() => {
     const part = own.current
@@ -76,7 +76,7 @@ const typesNothing = /(^|\+)F\d+$|^Alt\+/
 /** Elements that handle Enter themselves. The seat map, a multi-select list, is excluded. */
 const takesEnter = 'button, a, [role="option"], [role="listbox"]:not([aria-multiselectable])'
 
-function isHeardBy({ root }: Part, name: string, focused: Element | null): boolean {
+function isHeardBy({ root }: KeyScope, name: string, focused: Element | null): boolean {
   const place = focusPlace(focused)
   if (place === 'apart' || (name === 'Enter' && focused?.matches(takesEnter))) return false
   if (place !== 'text' || typesNothing.test(name)) return true

@@ -1,10 +1,10 @@
 import { type ReactVirtualizerOptions, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual'
 import { type RefObject, useLayoutEffect, useSyncExternalStore } from 'react'
 
-type Options = ReactVirtualizerOptions<HTMLElement, Element>
+type ElementVirtualizerOptions = ReactVirtualizerOptions<HTMLElement, Element>
 
 export interface VirtualRowsOptions
-  extends Partial<Pick<Options, 'getItemKey' | 'overscan' | 'scrollPaddingStart' | 'scrollPaddingEnd'>> {
+  extends Partial<Pick<ElementVirtualizerOptions, 'getItemKey' | 'overscan' | 'scrollPaddingStart' | 'scrollPaddingEnd'>> {
   count: number
   scroller: RefObject<HTMLElement | null>
   /** A row's height in pixels, before scaling for a large screen. */

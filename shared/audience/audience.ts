@@ -21,14 +21,14 @@ export const audienceRules = z.object({
   /** A customer who does nothing for so long is signed out in the foyer. */
   idleMs: z.number().int().min(30_000).max(3_600_000),
 })
-export type AudienceRules = z.infer<typeof audienceRules>
+export type KioskRules = z.infer<typeof audienceRules>
 
 /** Release 0.10.0 stored no time for later days. */
 export const storedAudienceRules = audienceRules.extend({
   reserveLaterForMs: audienceRules.shape.reserveLaterForMs.default(0),
 })
 
-export const usualAudienceRules: AudienceRules = {
+export const usualAudienceRules: KioskRules = {
   placesAtMost: 10,
   reservedAtMost: 6,
   reserveForMs: 30 * 60_000,

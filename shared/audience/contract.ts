@@ -40,19 +40,19 @@ const welcome = z.object({
   /** Whether the venue confirms addresses by email. New passwords, new addresses and waiting lists need that. */
   sendsCodes: z.boolean().optional(),
 })
-export type AudienceWelcome = z.infer<typeof welcome>
+export type KioskWelcome = z.infer<typeof welcome>
 
 /** A row of the programme. `fromMinor` is the lowest full price that a guest can pay. */
 const listedEvent = z.object(
   eventSummary.omit({ capacity: true, sold: true, reserved: true, held: true, blocked: true }).shape,
 )
-export type ListedEvent = z.infer<typeof listedEvent>
+export type KioskEvent = z.infer<typeof listedEvent>
 
 /** A ticket as its guest sees it. `priceMinor` is the full price, with the fee. */
 const ticket = z.object(
   ticketLine.omit({ repriced: true, offMinor: true, isComp: true, issue: true, partyMinor: true }).shape,
 )
-export type GuestTicket = z.infer<typeof ticket>
+export type CustomerTicket = z.infer<typeof ticket>
 
 /** `deadlineInMs` is the time left at the moment of sending. `feeMinor` is in the prices already. */
 const basket = z.object({
@@ -63,7 +63,7 @@ const basket = z.object({
   totalMinor: z.number(),
   deadlineInMs: z.number(),
 })
-export type GuestBasket = z.infer<typeof basket>
+export type CustomerBasket = z.infer<typeof basket>
 
 /** A performance for which an order has or had tickets. */
 const performance = z.object({
@@ -80,7 +80,7 @@ const performance = z.object({
   /** A counter takes the tickets back, because the guest may be unable to come on the new date. */
   mayGiveUp: z.boolean(),
 })
-export type GuestPerformance = z.infer<typeof performance>
+export type CustomerPerformance = z.infer<typeof performance>
 
 /** `code` collects and cancels the order, so only its owner ever gets it. */
 const order = z.object({
@@ -109,7 +109,7 @@ const order = z.object({
   dueBack: z.array(z.object({ way: z.enum(['counter', 'bank', 'shop']), amountMinor: z.number() })),
   mayCancel: z.boolean(),
 })
-export type GuestOrder = z.infer<typeof order>
+export type CustomerOrder = z.infer<typeof order>
 
 const profile = z.object({
   name: z.string(),
@@ -118,7 +118,7 @@ const profile = z.object({
   phone: z.string().optional(),
   language: z.string().optional(),
 })
-export type GuestProfile = z.infer<typeof profile>
+export type CustomerProfile = z.infer<typeof profile>
 
 /** What goes on at one page. Without `customer`, nobody is signed in (any more). */
 const visit = z.object({
@@ -128,7 +128,7 @@ const visit = z.object({
   paying: z.object({ amountMinor, currency: z.string(), status: cardStatus }).optional(),
   isPrinting: z.boolean().optional(),
 })
-export type Visit = z.infer<typeof visit>
+export type KioskVisit = z.infer<typeof visit>
 
 /**
  * How buying or collecting ended. `at-counter`: the order is paid, and its tickets wait at the counter. `unknown`: the
@@ -140,7 +140,7 @@ const served = z.discriminatedUnion('is', [
   z.object({ is: z.literal('not-paid'), why: cardProblem }),
   z.object({ is: z.literal('unknown'), order }),
 ])
-export type Served = z.infer<typeof served>
+export type KioskSaleResult = z.infer<typeof served>
 
 /** A turn on a waiting list. `position` counts from 1. */
 const entry = z.object({
@@ -168,7 +168,7 @@ const message = z.object({
   text: z.string(),
   read: z.boolean(),
 })
-export type GuestMessage = z.infer<typeof message>
+export type CustomerMessage = z.infer<typeof message>
 
 const nothing = z.strictObject({})
 const done = z.object({})

@@ -1,11 +1,11 @@
 import { businessDays } from '../base/business-day'
-import type { AudienceRules } from './audience'
+import type { KioskRules } from './audience'
 
 /** The counter needs this long before the start to sell what was not collected. */
 const beforeStartMs = 30 * 60_000
 
 interface VenueTime {
-  rules: AudienceRules
+  rules: KioskRules
   timeZone?: string | undefined
   businessDayStartsAt?: string | undefined
 }

@@ -1,4 +1,4 @@
-interface Till {
+interface AwaitedTill {
   terminalId: string
   name: string
   hostedBy?: string | undefined
@@ -8,20 +8,20 @@ interface Till {
 }
 
 /** Whether a terminal last compared its journal with another cluster, or before this one lost data. */
-export const isAwaited = ({ comparedWith }: Till, clusterId: string): boolean =>
+export const isAwaited = ({ comparedWith }: AwaitedTill, clusterId: string): boolean =>
   comparedWith !== undefined && comparedWith !== clusterId
 
 /** Whether an admin has stopped waiting for a till, and it has not come back since. */
-export const isGivenUp = ({ comparedWith, isPaperDue, paperReadIn }: Till): boolean =>
+export const isGivenUp = ({ comparedWith, isPaperDue, paperReadIn }: AwaitedTill): boolean =>
   comparedWith === undefined && (isPaperDue === true || paperReadIn !== undefined)
 
 /** The tills that somebody must start. A hosted terminal goes by its host, since nobody can start it alone. */
-export function awaitedTills(all: readonly Till[], clusterId: string) {
-  const hostOf = (till: Till) => all.find(({ terminalId }) => terminalId === till.hostedBy) ?? till
+export function awaitedTills(all: readonly AwaitedTill[], clusterId: string) {
+  const hostOf = (till: AwaitedTill) => all.find(({ terminalId }) => terminalId === till.hostedBy) ?? till
   const hosts = new Set(all.filter(till => isAwaited(till, clusterId)).map(hostOf))
   return all.filter(till => hosts.has(till)).map(({ terminalId, name }) => ({ terminalId, name }))
 }
 
 /** `Foyer (T02)`, or `T02` if the till has no name. */
-export const tillName = ({ terminalId, name }: Pick<Till, 'terminalId' | 'name'>) =>
+export const tillName = ({ terminalId, name }: Pick<AwaitedTill, 'terminalId' | 'name'>) =>
   name === terminalId ? terminalId : `${name} (${terminalId})`

@@ -20,7 +20,7 @@ export const leftOpen = z.looseObject({
 })
 export type LeftOpen = z.infer<typeof leftOpen>
 
-type Sentences = {
+type OpenIssueTexts = {
   tills(names: readonly string[]): string
   sales(numbers: readonly string[]): string
   conflicts(howMany: number): string
@@ -43,7 +43,7 @@ export function leftOpenIn(
     skippedPapers = [],
     strayCash,
   }: LeftOpen,
-  text: Sentences,
+  text: OpenIssueTexts,
   money: (minor: number, currency: string) => string,
 ): string[] {
   return [

@@ -34,4 +34,4 @@ export const obstacle = z.looseObject({
   code: z.string().optional(),
   terminalId: z.string().optional(),
 })
-export type Obstacle = z.infer<typeof obstacle>
+export type RestoreObstacle = z.infer<typeof obstacle>

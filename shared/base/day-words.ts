@@ -16,12 +16,12 @@ const daysAhead = new Map([
 ])
 
 /** Tests a day on which an event runs (`2026-12-26`) and its start time (`19:30`). */
-type Test = (day: string, time: string) => boolean
+type DayTimePredicate = (day: string, time: string) => boolean
 
 const dayAfter = (day: string, days: number) =>
   new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 
-function testOf(typed: string, today: string): Test | undefined {
+function testOf(typed: string, today: string): DayTimePredicate | undefined {
   if (/^\d{1,2}:\d\d$/.test(typed)) return (_, time) => time === typed.padStart(5, '0')
   if (/^(19|20)\d\d(-\d\d){0,2}$/.test(typed)) return day => day.startsWith(typed)
   const [, month = '', year] = /^(\d\d?)[./](\d{4})$/.exec(typed) ?? []

@@ -6,14 +6,14 @@ const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 const weekdays = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']
 const dayMs = 86_400_000
 
-interface Day {
+interface DateParts {
   year: number
   month: number
   day: number
 }
 
 /** The named groups of the regular expression that matched. */
-type Parts = Record<string, string | undefined>
+type TimeMatchGroups = Record<string, string | undefined>
 
 const monthName =
   '(?<name>jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:r?uary|ch|il|e|y|ust|t|t?ember|ober)?(?![a-z])\\.?'
@@ -22,7 +22,7 @@ const weekdayName = /\b(?<word>sun|mon|tue|wed|thu|fri|sat)(?:s|rs?|(?:s|nes|rs|
 const year = "(?:[\\s,./-]+(?<year>20\\d\\d|'\\d\\d)(?![\\d:.h]))?"
 
 /** Each way to write a day, the plainest first. An ambiguous date is read as day, then month. */
-const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined][] = [
+const dayForms: readonly [RegExp, (parts: TimeMatchGroups, today: DateParts) => DateParts | undefined][] = [
   [/(?<year>\d{4})-(?<month>\d\d?)-(?<day>\d\d?)t?/, dated],
   [new RegExp(`(?<day>\\d\\d?)(?:st|nd|rd|th|\\.)?\\s*${monthName}${year}`), dated],
   [new RegExp(`${monthName}\\s*(?<day>\\d\\d?)(?:st|nd|rd|th)?(?!\\d|:)${year}`), dated],
@@ -32,7 +32,7 @@ const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined]
 ]
 
 /** What a text says, or what must be asked first: the half of the day, or whether the weekday or the date is meant. */
-type Reading =
+type ParsedTime =
   | { local: string; hasTime: boolean }
   | { ask: 'half'; time: string; orLater: string }
   | { ask: 'weekday'; day: string }
@@ -43,7 +43,7 @@ type Reading =
  * @param now the local time
  * @returns undefined if the text cannot be read, or the day does not exist
  */
-export function readMoment(typed: string, now: string, before = ''): Reading | undefined {
+export function readMoment(typed: string, now: string, before = ''): ParsedTime | undefined {
   const text = typed
     .trim()
     .toLowerCase()
@@ -80,7 +80,7 @@ export function withClockTime(typed: string, hasDay: boolean): string {
 }
 
 /** Extracts the day from `text`, and the weekday of `Sat 26 Dec`. The rest may be a time. */
-function readDay(text: string, today: Day) {
+function readDay(text: string, today: DateParts) {
   for (const [form, read] of dayForms) {
     const match = form.exec(text)
     const day = match && read(match.groups ?? {}, today)
@@ -101,7 +101,7 @@ function readTime(text: string): ClockTime | undefined {
   return match ? clockTime({ ...match.groups, part }) : undefined
 }
 
-function dated({ day, mark, month, name, year }: Parts, today: Day): Day | undefined {
+function dated({ day, mark, month, name, year }: TimeMatchGroups, today: DateParts): DateParts | undefined {
   let [d, m] = [Number(day), name ? months.indexOf(name) + 1 : Number(month)]
   // `7/15` is in July, but `7.15` is a time.
   if (!name && m > 12 && d <= 12 && (mark !== '.' || year)) [d, m] = [m, d]
@@ -116,22 +116,22 @@ function dated({ day, mark, month, name, year }: Parts, today: Day): Day | undef
   return undefined
 }
 
-function named({ word = '' }: Parts, today: Day): Day | undefined {
+function named({ word = '' }: TimeMatchGroups, today: DateParts): DateParts | undefined {
   const begin = Date.UTC(today.year, today.month - 1, today.day)
   const at = weekdays.indexOf(word)
   const days = at < 0 ? (word === 'tomorrow' ? 1 : 0) : (at - new Date(begin).getUTCDay() + 7) % 7
   return dayOf(new Date(begin + days * dayMs).toISOString())
 }
 
-function dayOf(local: string): Day | undefined {
+function dayOf(local: string): DateParts | undefined {
   const match = /^(\d{4})-(\d\d)-(\d\d)/.exec(local)
   return match ? { year: Number(match[1]), month: Number(match[2]), day: Number(match[3]) } : undefined
 }
 
-function realDay(day: Day): Day | undefined {
+function realDay(day: DateParts): DateParts | undefined {
   const date = new Date(Date.UTC(day.year, day.month - 1, day.day))
   return date.getUTCMonth() === day.month - 1 && date.getUTCDate() === day.day ? day : undefined
 }
 
-const dateText = ({ year, month, day }: Day) =>
+const dateText = ({ year, month, day }: DateParts) =>
   [String(year).padStart(4, '0'), String(month).padStart(2, '0'), String(day).padStart(2, '0')].join('-')

@@ -65,7 +65,7 @@ const ticketsOwed = (order: Order): TicketLine[] => [
 ]
 
 /** The tickets that one step took from an order because their performance was called off, and their money. */
-export interface Loss {
+export interface CancellationLoss {
   operationId: string
   lines: TicketLine[]
   refunds: Refund[]
@@ -85,7 +85,7 @@ export function linesLost(order: Order, eventId: string, operationId: string): T
   return returned.length > 0 ? returned : others
 }
 
-export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[] {
+export function lossesAt(order: Order, { eventId, cancellation }: Event): CancellationLoss[] {
   if (order.blank !== undefined && order.status === 'void') return []
   const cancelledIn = cancellation && cancellingStep(cancellation, order.orderId)
   return order.operations.flatMap(operationId => {

@@ -25,7 +25,7 @@ export const finding = z.looseObject({
   value: z.number().optional(),
   limit: z.number().optional(),
 })
-export type Finding = z.infer<typeof finding>
+export type ClusterFinding = z.infer<typeof finding>
 
 /** 99th percentiles over five minutes. Absent if the node does not report them, or had nothing to time. */
 const times = {

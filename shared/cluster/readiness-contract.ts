@@ -54,7 +54,7 @@ const computer = z.looseObject({
   /** The system lets the till keep it from going to sleep. */
   canStayAwake: z.literal([true, 'unknown']),
 })
-export type Computer = z.infer<typeof computer>
+export type ComputerReadiness = z.infer<typeof computer>
 
 /** "Ready to open the doors?" */
 export const readinessContract = {

@@ -16,7 +16,7 @@ export const article = z.strictObject({
     })
     .optional(),
 })
-export type Article = z.infer<typeof article>
+export type MerchandiseItem = z.infer<typeof article>
 
 export const wantedArticle = z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor })
 

@@ -118,12 +118,12 @@ function bytesOf(text: string): Uint8Array | undefined {
 }
 
 /** The content of a scanned text, before its signature is verified. */
-export type ReadCode =
+export type ParsedTicketCode =
   | { outcome: 'ticket'; ticket: TicketCode; signed: Uint8Array; signature: Uint8Array }
   | { outcome: 'not-a-ticket' | 'other-version' }
 
 /** Parses a scanned text. Does not verify the signature. */
-export function readTicketCode(text: string): ReadCode {
+export function readTicketCode(text: string): ParsedTicketCode {
   // With Caps Lock on, a scanner types lower-case letters.
   const bytes = bytesOf(text.trim().toUpperCase())
   if (!bytes) return { outcome: 'not-a-ticket' }

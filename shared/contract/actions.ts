@@ -48,7 +48,7 @@ export const orderActionNames = Object.keys(orderActions) as OrderActionName[]
 export type Detail<Name extends ActionName> = z.infer<(typeof actions)[Name]>
 
 /** One of these actions with its detail, as it is written. */
-export type Action<Name extends ActionName = ActionName> = {
+export type AuditAction<Name extends ActionName = ActionName> = {
   [Own in Name]: { action: Own; detail: Detail<Own> }
 }[Name]
 

@@ -5,21 +5,21 @@ type Contract = typeof contract
 export type Domain = keyof Contract
 export type ProcedureName<D extends Domain> = keyof Contract[D]
 
-type Part<P, Name extends 'inputSchema' | 'outputSchema'> = P extends AnyContractProcedure
+type ProcedureSchema<P, Name extends 'inputSchema' | 'outputSchema'> = P extends AnyContractProcedure
   ? InferSchemaOutput<NonNullable<P['~orpc'][Name]>>
   : never
 
 /** What a procedure is called with, after its schema has checked it. */
-export type Input<D extends Domain, Name extends ProcedureName<D>> = Part<Contract[D][Name], 'inputSchema'>
+export type Input<D extends Domain, Name extends ProcedureName<D>> = ProcedureSchema<Contract[D][Name], 'inputSchema'>
 
 /** A service returns nothing if the contract's output has no fields. */
 // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
-type Answer<P, Said = Part<P, 'outputSchema'>> = Record<string, never> extends Required<Said> ? void : Said
+type ServiceOutput<P, Said = ProcedureSchema<P, 'outputSchema'>> = Record<string, never> extends Required<Said> ? void : Said
 
 /** A procedure that writes is recognised by its `OUTCOME_UNKNOWN` error. */
-type Method<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }
-  ? (by: By, input: Part<P, 'inputSchema'>) => Promise<Answer<P>>
-  : (input: Part<P, 'inputSchema'>) => Promise<Answer<P>>
+type ServiceMethod<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }
+  ? (by: By, input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
+  : (input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
 
 /** The methods that serve these procedures, under the same names. A method that writes gets the caller first. */
 export type Service<
@@ -27,5 +27,5 @@ export type Service<
   Names extends ProcedureName<D> = ProcedureName<D>,
   By = { username: string },
 > = {
-  [Name in Names]: Method<Contract[D][Name], By>
+  [Name in Names]: ServiceMethod<Contract[D][Name], By>
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { storedAddress } from './address'
 import { mailingFile } from './mailing-file'
-import type { Purpose } from './profile'
+import type { ConsentPurpose } from './profile'
 
 const consent = { isGiven: true, at: '2026-05-04T10:11:12.000Z', source: 'letter' }
 const address = storedAddress({ address: '1 Quay', postalCode: 'SY8 1TP', city: 'Ludlow', country: '' })
@@ -10,7 +10,7 @@ const consenting = [
   { username: 'ute', name: 'Müller, Ute (Chor)', ...address, consent },
   { username: 'unlisted', name: 'Ada', email: 'ada@example.org', ...address, consent },
 ]
-const fileFor = (purpose: Purpose) =>
+const fileFor = (purpose: ConsentPurpose) =>
   mailingFile({ listed: ['said-no', 'ute', 'sum'], consenting, purpose }, { decimalMark: ',' })
 
 it('gives a newsletter service the listed who said yes and have an address, and keeps a formula as text', () => {

@@ -1,6 +1,6 @@
 import { csvFile, csvLines, csvText } from '../base/csv'
 import { addressFields } from './address'
-import type { Purpose } from './profile'
+import type { ConsentPurpose } from './profile'
 import type { Recipient } from './records-contract'
 import { firstAndLast } from './surname'
 
@@ -8,7 +8,7 @@ import { firstAndLast } from './surname'
 const reachedBy = { newsletter: 'email', presenters: 'email', post: 'address', telephone: 'phone' } as const
 
 /** The headings are English in every venue, because newsletter services recognise those. */
-function cellsOf(person: Recipient, purpose: Purpose): Record<string, string> {
+function cellsOf(person: Recipient, purpose: ConsentPurpose): Record<string, string> {
   const { name, email = '', phone = '', language = '', consent } = person
   const { address, postalCode, city, country } = addressFields(person)
   const { first, last } = firstAndLast(name)
@@ -39,7 +39,7 @@ export function mailingFile(
     listed,
     consenting,
     purpose,
-  }: { listed: readonly string[]; consenting: readonly Recipient[]; purpose: Purpose },
+  }: { listed: readonly string[]; consenting: readonly Recipient[]; purpose: ConsentPurpose },
   format: { decimalMark: string },
 ): { csv: string; count: number } {
   const byUsername = new Map(consenting.map(one => [one.username, one]))

@@ -4,7 +4,7 @@ import { instant } from '../events/event'
 
 /** What a customer can agree to. Tickets, receipts and news about their own orders need no consent. */
 export const purposes = ['newsletter', 'post', 'telephone', 'presenters'] as const
-export type Purpose = (typeof purposes)[number]
+export type ConsentPurpose = (typeof purposes)[number]
 
 /** How the venue learned of a customer's yes or no. */
 export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program'] as const

@@ -33,12 +33,12 @@ export function surnameFirst(name: string): string {
   return filed + whole.slice(bare.length)
 }
 
-type Named = { name?: string | undefined }
+type NamedPerson = { name?: string | undefined }
 
 const filedAs = (name: string) => folded(surnameFirst(name).replace(/['’]/g, ''))
 
 /** Sorts people by surname, whatever its accents. Those without a name come last. */
-export const bySurname = ({ name: one }: Named, { name: other }: Named): number =>
+export const bySurname = ({ name: one }: NamedPerson, { name: other }: NamedPerson): number =>
   one && other ? filedAs(one).localeCompare(filedAs(other)) : Number(!one) - Number(!other)
 
 const titles =

@@ -46,7 +46,7 @@ export const verdict = z.object({
   /** For `out`: the ticket does not let the guest in again. */
   isForGood: z.boolean().optional(),
 })
-export type Verdict = z.infer<typeof verdict>
+export type DoorVerdict = z.infer<typeof verdict>
 
 const party = z.object({
   orderId: z.string(),
@@ -62,7 +62,7 @@ export type DoorParty = z.infer<typeof party>
 
 /** Of the paid tickets that are valid on the day: all, those that came, and those of them that have not gone out. */
 const tally = z.object({ sold: z.number(), came: z.number(), inside: z.number() })
-export type Tally = z.infer<typeof tally>
+export type DoorTally = z.infer<typeof tally>
 
 export const doorChoice = z.object({
   /** Without it, the door admits to all of today's performances. */
@@ -181,7 +181,7 @@ const entries = z.object({
   allowsReentry: z.boolean(),
   prices: z.array(z.object({ priceType: z.string(), name: z.string(), question: z.string() })),
 })
-export type Entries = z.infer<typeof entries>
+export type DoorEntries = z.infer<typeof entries>
 
 /** A paid order of which somebody has not come. `seats` are theirs, and `tickets` counts the whole party. */
 const noShow = party.pick({ orderId: true, number: true, name: true }).extend({

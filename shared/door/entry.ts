@@ -26,7 +26,7 @@ export const doorResult = z.enum([
 export type DoorResult = z.infer<typeof doorResult>
 
 export const way = z.enum(['in', 'out'])
-export type Way = z.infer<typeof way>
+export type PassageDirection = z.infer<typeof way>
 
 /** Somebody went through a door. */
 export const passage = z.looseObject({

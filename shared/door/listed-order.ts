@@ -17,7 +17,7 @@ export interface ListedTicket
   papers: string[]
   issue: number
   /** The season card that stands for it, with its valid printing. */
-  card?: { holderId: string; issue: number; paper: Paper }
+  card?: { holderId: string; issue: number; paper: TicketIssue }
   /** It has no paper but this barcode of the venue's earlier system, which its whole party shares. */
   partyCode?: string | undefined
   gone?: 'refunded' | 'replaced' | undefined
@@ -50,7 +50,7 @@ export interface ListedOrder {
   /** The papers that another system or seller has printed for it. */
   oldPapers?: {
     code: string
-    paper: Paper
+    paper: TicketIssue
     isCancelled?: boolean | undefined
   }[]
 }
@@ -172,12 +172,12 @@ function listedTicket(
   }
 }
 
-export type Paper = Pick<TicketCode, 'eventId' | 'areaId' | 'slot' | 'issue'>
+export type TicketIssue = Pick<TicketCode, 'eventId' | 'areaId' | 'slot' | 'issue'>
 
 /** The ticket that a paper was printed for, and what is wrong with it. An `unlisted` one may be newer than the list. */
 export function ticketOn(
   order: ListedOrder | undefined,
-  paper: Paper,
+  paper: TicketIssue,
 ): { ticket?: ListedTicket | undefined; flaw: ListedTicket['gone'] | 'unlisted' } {
   const place = placeId(paper)
   const those =

@@ -3,17 +3,17 @@ import { causesOf } from './causes'
 import { totalOf } from './figures'
 import type { Movement } from './movement'
 import { piecesOf } from './pieces'
-import type { Figures } from './posting'
-import type { Posted } from './report'
+import type { PostingFigures } from './posting'
+import type { OrderPosting } from './report'
 
 const shift = { number: 7, drawer: 1, day: '2026-11-20' }
 
-const paid = (orderNumber: string, row: Omit<Figures['money'][number], 'count'>, currency = 'EUR') =>
+const paid = (orderNumber: string, row: Omit<PostingFigures['money'][number], 'count'>, currency = 'EUR') =>
   ({
     orderId: orderNumber,
     orderNumber,
-    posting: { ...totalOf([{ money: [{ count: 1, ...row }] as Figures['money'] }]), currency },
-  }) as Posted
+    posting: { ...totalOf([{ money: [{ count: 1, ...row }] as PostingFigures['money'] }]), currency },
+  }) as OrderPosting
 
 /** A ticket that came back while its money stayed, or with a negative amount the later payment of that money. */
 const owed = (orderNumber: string, heldMinor: number) => {
@@ -25,7 +25,7 @@ const owed = (orderNumber: string, heldMinor: number) => {
     orderId: orderNumber,
     orderNumber,
     posting: { ...totalOf([{ tickets, heldMinor }]), currency: 'EUR' },
-  } as Posted
+  } as OrderPosting
 }
 
 const records = {

@@ -5,7 +5,7 @@ import { amountOf, turnoverMinor } from './figures'
 import { type LooseCash, looseCash } from './loose-cash'
 import { movedInto } from './movement'
 import { piecesOf } from './pieces'
-import type { Posted, ShiftRecords } from './report'
+import type { OrderPosting, ShiftRecords } from './report'
 
 const ofOrder = { orderId: z.string(), orderNumber: z.string() }
 
@@ -30,7 +30,7 @@ export const cause = z.discriminatedUnion('is', [
   /** Perhaps one note or coin was miscounted, or given as wrong change. */
   z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
 ])
-export type Cause = z.infer<typeof cause>
+export type DiscrepancyCause = z.infer<typeof cause>
 
 /** Many sales cost the same. More than these few would help nobody. */
 const ordersAtMost = 3
@@ -44,7 +44,7 @@ export function causesOf(
   { posted, movements }: ShiftRecords,
   loose: readonly LooseCash[],
   givenUp: readonly LostSale[] = [],
-): Cause[] {
+): DiscrepancyCause[] {
   if (differenceMinor === 0) return []
   const unbooked = givenUp.flatMap(({ orderId, number: orderNumber, settled, ...sale }) => {
     const amountMinor = amountOf(
@@ -57,7 +57,7 @@ export function causesOf(
   if (amountOf(unbooked) === differenceMinor) return unbooked
   const valueMinor = Math.abs(differenceMinor)
   const orders = posted.toReversed().flatMap(({ posting, orderId, orderNumber }) =>
-    posting.money.flatMap(({ method, way, amountMinor }): Cause[] => {
+    posting.money.flatMap(({ method, way, amountMinor }): DiscrepancyCause[] => {
       if (posting.currency !== currency || Math.abs(amountMinor) !== valueMinor) return []
       const is = likely[`${differenceMinor < 0 ? 'short' : 'over'} ${method} ${way}`]
       return is ? [{ is, orderId, orderNumber }] : []
@@ -74,11 +74,11 @@ export function causesOf(
     ...unbooked,
     ...loose
       .filter(cash => cash.currency === currency && cash.amountMinor * differenceMinor > 0)
-      .map((cash): Cause => ({ is: 'outside-shift', ...cash })),
+      .map((cash): DiscrepancyCause => ({ is: 'outside-shift', ...cash })),
     ...movements
       .filter(movement => movement.currency === currency && movedInto(shift, movement) === -differenceMinor)
       .map(
-        ({ number, reason, reverses }): Cause => ({
+        ({ number, reason, reverses }): DiscrepancyCause => ({
           is: reverses ? 'reversal' : 'movement',
           number: reverses ?? number,
           reason,
@@ -86,14 +86,14 @@ export function causesOf(
       ),
     ...due
       .slice(-ordersAtMost)
-      .map(({ orderId, orderNumber }): Cause => ({ is: 'refund-due', orderId, orderNumber })),
+      .map(({ orderId, orderNumber }): DiscrepancyCause => ({ is: 'refund-due', orderId, orderNumber })),
     ...orders.slice(0, ordersAtMost),
     ...(piecesOf(currency).includes(valueMinor) ? [{ is: 'piece' as const, valueMinor }] : []),
   ]
 }
 
 /** What the shift has come to owe the customer of an order, and has not paid back. */
-const heldFor = (orderId: string, posted: readonly Posted[]) =>
+const heldFor = (orderId: string, posted: readonly OrderPosting[]) =>
   sum(posted.map(entry => (entry.orderId === orderId ? entry.posting.heldMinor : 0)))
 
 const likely: Record<string, 'cash-sale' | 'card-sale' | 'refund'> = {

@@ -1,5 +1,5 @@
 import { sum } from '../orders/worth'
-import type { Figures } from './posting'
+import type { PostingFigures } from './posting'
 
 export const amountOf = (rows: readonly { amountMinor: number }[]): number =>
   sum(rows.map(({ amountMinor }) => amountMinor))
@@ -9,7 +9,7 @@ export const turnoverMinor = ({
   tickets,
   feesMinor,
   goods,
-}: Pick<Figures, 'tickets' | 'feesMinor' | 'goods'>) => amountOf(tickets) + feesMinor + amountOf(goods)
+}: Pick<PostingFigures, 'tickets' | 'feesMinor' | 'goods'>) => amountOf(tickets) + feesMinor + amountOf(goods)
 
 /** Adds up the `added` fields of rows that have the same name, and sorts the rows by it. */
 export function merged<Added extends string, Row extends Record<Added, number>>(
@@ -30,7 +30,7 @@ export function merged<Added extends string, Row extends Record<Added, number>>(
 export const tallied = ['count', 'amountMinor'] as const
 
 /** The sum of figures in one currency. Their order does not matter. */
-export function totalOf(all: readonly Partial<Figures>[]): Figures {
+export function totalOf(all: readonly Partial<PostingFigures>[]): PostingFigures {
   const total = (field: `${'fees' | 'discounts' | 'rounding' | 'held'}Minor` | 'vouchers' | 'reprints') =>
     sum(all.map(figures => figures[field] ?? 0))
   return {

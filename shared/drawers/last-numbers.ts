@@ -12,7 +12,7 @@ export const lastNumbers = z.object({
   /** By the number of their settlement. */
   lastSupplements: z.record(z.string(), last).optional(),
 })
-export type LastNumbers = z.infer<typeof lastNumbers>
+export type LastDrawerNumbers = z.infer<typeof lastNumbers>
 
 /** The first and the last business day that something may belong to, which a restore has lost. */
 export const doubtedDays = z.tuple([businessDay, businessDay])
@@ -20,11 +20,11 @@ export const doubtedDays = z.tuple([businessDay, businessDay])
 /** Z reports or movements that a restore has lost. */
 export const skippedNumbers = z.looseObject({ from: last, to: last, days: doubtedDays })
 
-export const noNumbers: LastNumbers = { lastShift: 0, lastMovement: 0, lastZ: 0 }
+export const noNumbers: LastDrawerNumbers = { lastShift: 0, lastMovement: 0, lastZ: 0 }
 
 /** The highest number of each series. */
-export function highest(...all: readonly LastNumbers[]): LastNumbers {
-  const of = (number: (own: LastNumbers) => number | undefined) =>
+export function highest(...all: readonly LastDrawerNumbers[]): LastDrawerNumbers {
+  const of = (number: (own: LastDrawerNumbers) => number | undefined) =>
     Math.max(0, ...all.map(numbers => number(numbers) ?? 0))
   const supplemented = all.flatMap(numbers => Object.keys(numbers.lastSupplements ?? {}))
   return {

@@ -3,7 +3,7 @@ import { id } from '../base/ids'
 import { currency } from '../base/money'
 import { amountOf } from './figures'
 import type { Movement } from './movement'
-import type { Posted } from './report'
+import type { OrderPosting } from './report'
 
 /** What a till took in cash on one day while no drawer was in it, less what it paid out. */
 export const looseCash = z.object({ till: id, currency, amountMinor: z.number().int() })
@@ -16,7 +16,7 @@ export const takenIn = (movements: readonly Movement[]): LooseCash[] =>
   )
 
 /** What is left of the cash of a day's postings without a shift, after that day's movements. */
-export function looseCashOf(outside: readonly Posted[], movements: readonly Movement[]): LooseCash[] {
+export function looseCashOf(outside: readonly OrderPosting[], movements: readonly Movement[]): LooseCash[] {
   const sums = new Map<string, LooseCash>()
   for (const { terminalId: till, posting, action } of outside) {
     // A payment that is booked to another method moves no cash.

@@ -7,7 +7,7 @@ import { type DrawerRules, usualCashOutMinor } from './shift'
 import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 
 /** `drawer` is the one that the movement is made for; `outside` is no drawer of the venue. */
-type End = 'drawer' | 'safe' | 'outside'
+type CashLocation = 'drawer' | 'safe' | 'outside'
 
 /** The movements that people make: where the cash comes from and goes to, and who may move it. */
 export const movementWays = {
@@ -19,7 +19,7 @@ export const movementWays = {
   'from-bank': { from: 'outside', to: 'safe', needs: 'manager' },
   'bank-bag': { from: 'safe', to: 'outside', needs: 'manager' },
   promoter: { from: 'safe', to: 'outside', needs: 'manager' },
-} as const satisfies Record<string, { from: End; to: End; needs: Role }>
+} as const satisfies Record<string, { from: CashLocation; to: CashLocation; needs: Role }>
 
 export type MadeKind = keyof typeof movementWays
 export const madeKind = z.enum(Object.keys(movementWays) as MadeKind[])
@@ -59,7 +59,7 @@ export type Movement = z.infer<typeof movement>
 
 /** A second supervisor, who confirms a large movement with their PIN. */
 export const witness = z.strictObject({ username: nameId, pin: z.string().max(40) })
-export type Witness = z.infer<typeof witness>
+export type MovementWitness = z.infer<typeof witness>
 
 /** Whether a movement takes more cash out of the venue than a cashier may by herself. */
 export const isAboveCashOutLimit = (

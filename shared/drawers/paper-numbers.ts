@@ -5,11 +5,11 @@ import { numberPrefix, numberText } from '../orders/numbers'
 export const venueSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
 export const tillSeries = ['lastOrder', 'lastReceipt', 'lastInvoice'] as const
 export const paperSeries = z.enum([...venueSeries, ...tillSeries])
-export type PaperSeries = z.infer<typeof paperSeries>
+export type DocumentSeries = z.infer<typeof paperSeries>
 
 const last = z.number().int().min(0)
 export const paperNumbers = z.record(paperSeries, last)
-export type PaperNumbers = z.infer<typeof paperNumbers>
+export type DocumentNumbers = z.infer<typeof paperNumbers>
 export const somePaperNumbers = z.partialRecord(paperSeries, last)
 
 /** The numbers as a Z report prints them: the venue's, and those of its tills by their ids. */
@@ -20,13 +20,13 @@ export const printedNumbers = z.looseObject({
 export type PrintedNumbers = z.infer<typeof printedNumbers>
 
 const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
-const isOfTill = (series: PaperSeries): series is keyof typeof kinds => series in kinds
+const isOfTill = (series: DocumentSeries): series is keyof typeof kinds => series in kinds
 
 export const printedNumber = (terminalId: string, series: keyof typeof kinds, number: number) =>
   numberText(terminalId, kinds[series], number)
 
 /** Reads the digits, or the whole number as it is printed. Another till's or another series' number is `NaN`. */
-export function typedNumber(terminalId: string, series: PaperSeries, typed: string): number {
+export function typedNumber(terminalId: string, series: DocumentSeries, typed: string): number {
   const prefix = isOfTill(series) ? numberPrefix(terminalId, kinds[series]) : ''
   const whole = typed.trim().toUpperCase()
   const digits = whole.startsWith(prefix) ? whole.slice(prefix.length) : whole
@@ -42,7 +42,7 @@ export const wrongNumber = z.looseObject({
 export type WrongNumber = z.infer<typeof wrongNumber>
 
 /** More than a busy venue gives in the months that a backup may be old. */
-const skipsAtMost: PaperNumbers = {
+const skipsAtMost: DocumentNumbers = {
   lastZ: 1_000,
   lastShift: 1_000,
   lastMovement: 10_000,
@@ -53,7 +53,7 @@ const skipsAtMost: PaperNumbers = {
 }
 
 /** The numbers that cannot be the last ones on paper. */
-export function wrongNumbers(known: PaperNumbers, paper: PaperNumbers): WrongNumber[] {
+export function wrongNumbers(known: DocumentNumbers, paper: DocumentNumbers): WrongNumber[] {
   return paperSeries.options.flatMap((series): WrongNumber[] => {
     const wrong = (why: WrongNumber['why']) => [{ series, why, known: known[series] }]
     const skipped = paper[series] - known[series]

@@ -6,7 +6,7 @@ import { flowsOf, type TicketFlow } from '../orders/ticket-flows'
 import { sum } from '../orders/worth'
 import { movedMinor } from '../selling/cash'
 import { amountOf, totalOf, turnoverMinor } from './figures'
-import type { Figures } from './posting'
+import type { PostingFigures } from './posting'
 import type { ShiftMark } from './shift-mark'
 
 /** A sale, or a step on an order. */
@@ -18,15 +18,15 @@ export interface OrderChange {
   operationId?: string
 }
 
-type Money = Figures['money'][number] & { roundingMinor: number }
+type PostedMoney = PostingFigures['money'][number] & { roundingMinor: number }
 
 const isTaken = ({ status }: Payment) => status !== 'pending' && status !== 'declined'
 const isPaid = ({ status }: Refund) => status !== 'due'
 
 /** The money that has changed hands for an order, by an id that stays the same through its steps. */
-function moneyIn(order: Order | undefined): Map<string, Money> {
+function moneyIn(order: Order | undefined): Map<string, PostedMoney> {
   const { payments = [], refunds = [] } = order ?? {}
-  const row = (id: string, of: Payment | Refund, way: 'in' | 'out'): [string, Money] => {
+  const row = (id: string, of: Payment | Refund, way: 'in' | 'out'): [string, PostedMoney] => {
     const signed = (minor: number) => (way === 'in' ? minor : 0 - minor)
     const amounts = { amountMinor: signed(movedMinor(of)), roundingMinor: signed(of.roundingMinor ?? 0) }
     return [`${way} ${id}`, { method: of.method, way, count: 1, ...amounts }]
@@ -38,9 +38,9 @@ function moneyIn(order: Order | undefined): Map<string, Money> {
   ])
 }
 
-function moneyMoved({ before, after }: OrderChange): Money[] {
+function moneyMoved({ before, after }: OrderChange): PostedMoney[] {
   const known = moneyIn(before)
-  return [...moneyIn(after)].flatMap(([id, now]): Money[] => {
+  return [...moneyIn(after)].flatMap(([id, now]): PostedMoney[] => {
     const was = known.get(id)
     if (!was) return now.amountMinor === 0 && now.roundingMinor === 0 ? [] : [now]
     if (was.method === now.method) return []
@@ -53,7 +53,7 @@ function moneyMoved({ before, after }: OrderChange): Money[] {
  * What a sale or a step does to the books.
  * @param isAdvance whether a performance that starts then is on a later business day
  */
-export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): Figures {
+export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): PostingFigures {
   const { before, after, operationId } = change
   const isSold = countsAsRevenue(after) && !(before && countsAsRevenue(before))
   const isMeant = (id: string) => (operationId ? id === operationId : !before?.operations.includes(id))
@@ -89,7 +89,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
   return { ...figures, heldMinor: amountOf(money) - figures.roundingMinor - turnoverMinor(figures) }
 }
 
-function taxRows(flows: readonly TicketFlow[], order: Order): Figures['taxes'] {
+function taxRows(flows: readonly TicketFlow[], order: Order): PostingFigures['taxes'] {
   return [...new Set(flows.map(({ line }) => rateOn(line, order)))].flatMap(basisPoints => {
     const worths = flows.filter(({ line }) => rateOn(line, order) === basisPoints).map(flow => flow.worth)
     const grossMinor = sum(worths.map(worth => worth.paidMinor))
@@ -100,7 +100,7 @@ function taxRows(flows: readonly TicketFlow[], order: Order): Figures['taxes'] {
 }
 
 /** A gift card is in no tax's gross amount: the tax is in what it pays for. A donation bears none. */
-function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Partial<Figures> {
+function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Partial<PostingFigures> {
   const moved = { way: quantity > 0 ? 'sold' : 'back', count: 1, amountMinor: paidMinor } as const
   if (line.kind === 'gift') return { goods: [{ kind: 'gift-card', ...moved }] }
   if (line.kind === 'donation') return { goods: [{ kind: 'donation', ...moved }] }
@@ -113,7 +113,7 @@ function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Parti
 const ticketRow = (
   { line, quantity, worth }: TicketFlow,
   isAdvance: (eventStart: string) => boolean,
-): Figures['tickets'][number] => ({
+): PostingFigures['tickets'][number] => ({
   eventId: line.eventId,
   priceType: line.priceType,
   way: quantity > 0 ? 'sold' : 'back',

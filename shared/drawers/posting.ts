@@ -51,7 +51,7 @@ export const figures = z.looseObject({
   /** How many tickets were printed again. */
   reprints: signed,
 })
-export type Figures = z.infer<typeof figures>
+export type PostingFigures = z.infer<typeof figures>
 
 /**
  * The figures of one sale or step. It stands in that step's audit record, whose hash seals it. So it never changes,

@@ -27,7 +27,7 @@ const section = figures.extend({
   /** The float, the cash in `money` and the movements. Absent in a cashier's X report, since they count blind. */
   expectedMinor: signed.optional(),
 })
-export type Section = z.infer<typeof section>
+export type ShiftReportSection = z.infer<typeof section>
 
 /** What a shift did at one till. */
 const tillPart = z.looseObject({
@@ -80,7 +80,7 @@ export const closing = z.looseObject({
 export type Closing = z.infer<typeof closing>
 
 /** A posting with what its audit record says beside it. */
-export interface Posted {
+export interface OrderPosting {
   posting: Posting
   terminalId: string
   actor: string
@@ -93,7 +93,7 @@ export interface Posted {
 
 /** Everything that happened in a shift. Each till's postings are in the order in which they were made. */
 export interface ShiftRecords {
-  posted: readonly Posted[]
+  posted: readonly OrderPosting[]
   movements: readonly Movement[]
   openings: number
   invoices?: readonly { currency: string; amountMinor: number }[]
@@ -121,10 +121,10 @@ export function reportOf(
 function sectionOf(
   of: Shift,
   code: string,
-  posted: Posted[],
+  posted: OrderPosting[],
   movements: Movement[],
   invoices: { amountMinor: number }[],
-): Section {
+): ShiftReportSection {
   const total = totalOf(posted.map(({ posting }) => posting))
   const sold = posted.map(entry => ({ username: entry.actor, count: 1, amountMinor: turnoverMinor(entry.posting) }))
   const moved = movements.map(movement => ({ kind: movement.kind, count: 1, amountMinor: movedInto(of.number, movement) }))
@@ -148,7 +148,7 @@ function sectionOf(
   }
 }
 
-function tillsOf(posted: readonly Posted[]): ShiftReport['tills'] {
+function tillsOf(posted: readonly OrderPosting[]): ShiftReport['tills'] {
   const tills = new Map<string, ShiftReport['tills'][number]>()
   const partOf = (terminalId: string) => {
     const till = tills.get(terminalId) ?? { terminalId, running: {}, hash: '' }
@@ -183,5 +183,5 @@ export const blinded = (report: ShiftReport): ShiftReport => ({
 })
 
 /** The cash that the last count found, less what was expected: negative if cash is missing. */
-export const differenceMinor = ({ counts }: Shift, { currency: code, expectedMinor = 0 }: Section): number =>
+export const differenceMinor = ({ counts }: Shift, { currency: code, expectedMinor = 0 }: ShiftReportSection): number =>
   (counts.at(-1)?.cash[code] ?? 0) - expectedMinor

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { noNumbers } from './last-numbers'
 import { draftOf, hasNews, lineOf, type Settlement } from './settlement'
-import type { Terms } from './terms'
+import type { SettlementTerms } from './terms'
 
 const half = { shareBasisPoints: 50_00 }
 
@@ -42,7 +42,7 @@ it('goes on after the numbers that a restore has lost', () => {
   ])
 })
 
-function settle(closed: Settlement[], agreed: Terms, net: number, cardMinor = 0): Settlement {
+function settle(closed: Settlement[], agreed: SettlementTerms, net: number, cardMinor = 0): Settlement {
   const now = [lineOf(['a', 'a', null, null, 1, net, 0, 0, net])]
   const made = draftOf(closed, { eventIds: ['a'], currency: 'EUR', now, cardMinor }, agreed) as Settlement
   closed.push(made)

@@ -4,8 +4,8 @@ import { amountMinor, currency } from '../base/money'
 import { instant } from '../events/event'
 import { columnsOf } from '../reports/reports'
 import type { ReportValue } from '../reports/value'
-import type { LastNumbers } from './last-numbers'
-import { applyTerms, longestCostName, type Terms, terms } from './terms'
+import type { LastDrawerNumbers } from './last-numbers'
+import { applyTerms, longestCostName, type SettlementTerms, terms } from './terms'
 
 const figure = z.number().int()
 const figures = ['tickets', 'gross', 'fees', 'tax', 'net'] as const
@@ -22,7 +22,7 @@ const line = z.looseObject({
   tax: figure,
   net: figure,
 })
-export type Line = z.infer<typeof line>
+export type SettlementLine = z.infer<typeof line>
 
 /** How many performances one settlement takes. */
 export const mostSettled = 1_000
@@ -43,7 +43,7 @@ const sales = z.looseObject({
   ),
   holds: z.array(z.looseObject({ heldFor: z.string(), places: figure })),
 })
-export type Sales = z.infer<typeof sales>
+export type SettlementSales = z.infer<typeof sales>
 
 /** A settlement or supplement before it is closed. A supplement's sums are what has changed. */
 export const draft = terms.extend({
@@ -63,7 +63,7 @@ export const draft = terms.extend({
   /** Below zero, the promoter owes the venue. */
   dueMinor: figure,
 })
-export type Draft = z.infer<typeof draft>
+export type SettlementDraft = z.infer<typeof draft>
 
 export const paidBy = z.enum(['cash', 'transfer'])
 
@@ -89,7 +89,7 @@ export type Settlement = z.infer<typeof settlement>
 
 const columns = columnsOf('statement')
 export const lineOf = (row: readonly ReportValue[]) =>
-  Object.fromEntries(columns.map(({ key, at }) => [key, row[at] ?? null])) as Line
+  Object.fromEntries(columns.map(({ key, at }) => [key, row[at] ?? null])) as SettlementLine
 
 export const sumOf = <Name extends string>(
   all: readonly { [_ in NoInfer<Name>]?: number | undefined }[],
@@ -97,13 +97,13 @@ export const sumOf = <Name extends string>(
 ) => all.reduce((sum, line) => sum + (line[name] ?? 0), 0)
 
 /** The events to settle, and the statement of all that their settlement covers, as it is now. */
-export interface Choice {
+export interface SettlementInput {
   eventIds: readonly string[]
   currency: string
-  now: readonly Line[]
+  now: readonly SettlementLine[]
   cardMinor?: number
   /** After a restore, these are beyond the numbers of what is stored. */
-  last?: LastNumbers | undefined
+  last?: LastDrawerNumbers | undefined
 }
 
 /** The settlement that has each event in this currency. */
@@ -135,7 +135,7 @@ export function scopeOf(closed: readonly Settlement[], eventIds: readonly string
  * @param closed everything that the venue has closed, in the order of its numbers
  * @returns undefined unless the events are all unsettled, or all of one settlement
  */
-export function draftOf(closed: readonly Settlement[], choice: Choice, agreed: Terms): Draft | undefined {
+export function draftOf(closed: readonly Settlement[], choice: SettlementInput, agreed: SettlementTerms): SettlementDraft | undefined {
   const { eventIds, currency, now, cardMinor = 0, last } = choice
   const before = scopeOf(closed, eventIds, currency)?.before
   if (!before) return undefined
@@ -171,18 +171,18 @@ export function draftOf(closed: readonly Settlement[], choice: Choice, agreed: T
 const after = (stored = 0, given = 0) => Math.max(stored, given) + 1
 
 /** How the books name a settlement's paper: `#3`, and `#3.1` for its first supplement. */
-export const markOfPaper = ({ number, supplement }: Pick<Draft, 'number' | 'supplement'>) =>
+export const markOfPaper = ({ number, supplement }: Pick<SettlementDraft, 'number' | 'supplement'>) =>
   supplement > 0 ? `#${number}.${supplement}` : `#${number}`
 
 /** Whether a draft has anything to settle. */
-export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: Draft) =>
+export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: SettlementDraft) =>
   lines.length > 0 || (supplement > 0 && (shareMinor !== 0 || costsMinor > 0))
 
 /**
  * The numbers of the settlements whose sales have changed since their last paper.
  * @param now every performance in the currency
  */
-export function changedSettlements(closed: readonly Settlement[], now: readonly Line[], currency: string) {
+export function changedSettlements(closed: readonly Settlement[], now: readonly SettlementLine[], currency: string) {
   const current = new Map(now.map(line => [line.eventId, line]))
   const hasChanged = (first: Settlement) => {
     const papers = closed.filter(({ number }) => number === first.number)
@@ -193,9 +193,9 @@ export function changedSettlements(closed: readonly Settlement[], now: readonly 
   return new Set(changed.map(({ number }) => number))
 }
 
-function changesSince(first: Settlement, before: readonly Settlement[], now: readonly Line[]): Line[] {
+function changesSince(first: Settlement, before: readonly Settlement[], now: readonly SettlementLine[]): SettlementLine[] {
   return first.lines.flatMap(original => {
-    const isOfEvent = ({ eventId }: Line) => eventId === original.eventId
+    const isOfEvent = ({ eventId }: SettlementLine) => eventId === original.eventId
     const settled = before.flatMap(({ lines }) => lines.filter(isOfEvent))
     const current = now.find(isOfEvent)
     const change = { ...(current ?? original) }

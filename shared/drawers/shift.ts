@@ -9,7 +9,7 @@ export const safe = 0
 
 /** Cash by currency, in minor units. */
 export const cashSums = z.record(currency, amountMinor)
-export type CashSums = z.infer<typeof cashSums>
+export type CashTotals = z.infer<typeof cashSums>
 
 /** What somebody found in a drawer, without knowing what it should hold. */
 export const counted = z.object({
@@ -27,7 +27,7 @@ export const counted = z.object({
     .max(50)
     .optional(),
 })
-export type Counted = z.infer<typeof counted>
+export type CountedCash = z.infer<typeof counted>
 
 const count = counted.loose().extend({
   at: instant,

@@ -5,7 +5,7 @@ import type { Movement } from './movement'
 import { type Closing, differenceMinor } from './report'
 
 /** What the orders say was taken in one way, at one till, in one shift or in none. */
-export interface Taken {
+export interface TillTakings {
   shift: number | undefined
   terminalId: string
   till: string
@@ -14,7 +14,7 @@ export interface Taken {
 }
 
 /** The rows of the report `by-shift`. */
-export const takenIn = (rows: readonly (readonly ReportValue[])[]): Taken[] =>
+export const takenIn = (rows: readonly (readonly ReportValue[])[]): TillTakings[] =>
   rows.map(([shift, terminalId, till, method, amountMinor]) => ({
     shift: shift === null ? undefined : Number(shift),
     terminalId: String(terminalId),
@@ -27,14 +27,14 @@ export const sectionOf = ({ report }: Closing, currency: string) =>
   report.sections.find(section => section.currency === currency)
 
 /** The books as they are now, in one currency. */
-interface Books {
+interface CashActivity {
   currency: string
-  taken: readonly Taken[]
+  taken: readonly TillTakings[]
   movements: readonly Movement[]
 }
 
 /** A Z report is sealed. This says what has changed about its shift since, and how much of its difference is left. */
-export function sinceClosing(closing: Closing, { currency, taken, movements }: Books) {
+export function sinceClosing(closing: Closing, { currency, taken, movements }: CashActivity) {
   const { shift } = closing
   const section = sectionOf(closing, currency)
   const reported = (section?.money ?? []).map(entry => ({

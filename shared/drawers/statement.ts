@@ -2,28 +2,28 @@ import { sum } from '../orders/worth'
 import type { ReportPage, ReportQuestion } from '../reports/contract'
 import { columnsOf } from '../reports/reports'
 import { statementReports } from '../reports/statement-reports'
-import { type Line, lineOf, type Sales } from './settlement'
+import { type SettlementLine, lineOf, type SettlementSales } from './settlement'
 
-type Name = keyof typeof statementReports
+type StatementReportName = keyof typeof statementReports
 
 /** Asks for all that a statement says about these events. It covers all days, whichever the filter names. */
 export const statementQuestion = (eventIds: readonly string[], currency: string): ReportQuestion => ({
-  names: Object.keys(statementReports) as Name[],
+  names: Object.keys(statementReports) as StatementReportName[],
   filter: { from: '1970-01-01', until: '1970-01-01', currency, eventIds: [...eventIds] },
 })
 
 /** Reads the answer to `statementQuestion`. */
-export function statementIn({ reports }: ReportPage): { now: Line[]; cardMinor: number; sales: Sales } {
-  const rowsOf = (name: Name) => reports.find(report => report.name === name)?.rows ?? []
-  const recordsOf = (name: Name) =>
+export function statementIn({ reports }: ReportPage): { now: SettlementLine[]; cardMinor: number; sales: SettlementSales } {
+  const rowsOf = (name: StatementReportName) => reports.find(report => report.name === name)?.rows ?? []
+  const recordsOf = (name: StatementReportName) =>
     rowsOf(name).map(row => Object.fromEntries(columnsOf(name).map(({ key, at }) => [key, row[at]])))
   return {
     now: rowsOf('statement-dates').map(lineOf),
     cardMinor: sum(recordsOf('statement-cards').map(({ card }) => Number(card))),
     sales: {
       capacity: sum(recordsOf('statement-dates').map(({ capacity }) => Number(capacity))),
-      prices: recordsOf('statement-sales') as Sales['prices'],
-      holds: recordsOf('statement-holds') as Sales['holds'],
+      prices: recordsOf('statement-sales') as SettlementSales['prices'],
+      holds: recordsOf('statement-holds') as SettlementSales['holds'],
     },
   }
 }

@@ -20,16 +20,16 @@ export const terms = z.object({
     .max(mostCosts)
     .optional(),
 })
-export type Terms = z.infer<typeof terms>
+export type SettlementTerms = z.infer<typeof terms>
 
 /** Whether a share and costs are all that was agreed. Releases up to 0.10.0 know no other terms. */
-export const isPlainShare = (of: Partial<Record<keyof Terms, unknown>>): boolean =>
+export const isPlainShare = (of: Partial<Record<keyof SettlementTerms, unknown>>): boolean =>
   !of.guaranteeMinor && !of.commissionBasisPoints && !of.royaltyBasisPoints
 
 const partOf = (minor: number, points = 0) => Math.round((minor * points) / 10_000)
 
 /** From the net to what the promoter has earned before costs. Commission and royalties come off before the net is shared. */
-export function applyTerms(agreed: Terms, netMinor: number, cardMinor: number) {
+export function applyTerms(agreed: SettlementTerms, netMinor: number, cardMinor: number) {
   const commissionMinor = partOf(cardMinor, agreed.commissionBasisPoints)
   const royaltyMinor = partOf(netMinor, agreed.royaltyBasisPoints)
   const sharedMinor = netMinor - commissionMinor - royaltyMinor

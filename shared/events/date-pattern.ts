@@ -10,24 +10,24 @@ export interface CalendarDay {
 }
 
 /** The days from one to another, inclusive. */
-export type Span = Record<'from' | 'to', CalendarDay>
+export type DateSpan = Record<'from' | 'to', CalendarDay>
 
 /** A weekday in some weeks only: the nth or the last of each month, or every other one. */
-export interface Turn {
+export interface WeekdayRecurrence {
   weekday: number
   nth: number | 'last' | 'other'
 }
 
 /** Some days, and times on them. */
-export type Dated = (Span | Turn) & { times: string[] }
+export type DateRule = (DateSpan | WeekdayRecurrence) & { times: string[] }
 
 export interface DatePattern {
   /** The times of each weekday, Monday first. */
   week: string[][]
   /** Further performances. */
-  also: Dated[]
+  also: DateRule[]
   /** Performances that are left out. Without times, all of those days are. */
-  not: Dated[]
+  not: DateRule[]
   /** The pattern holds only from this day, and until that. */
   from?: CalendarDay
   until?: CalendarDay
@@ -76,7 +76,7 @@ export function* datesOf(pattern: DatePattern, first: string): Generator<string>
 }
 
 /** Whether a day is among the dated ones. Every other week counts from `beginning`. */
-export function covers(dated: Dated, day: string, beginning: string): boolean {
+export function covers(dated: DateRule, day: string, beginning: string): boolean {
   if ('from' in dated) return isInSpan(dated, day)
   if (weekdayOf(day) !== dated.weekday) return false
   if (dated.nth === 'other') return ((Date.parse(day) - Date.parse(beginning)) / dayMs) % 14 < 7
@@ -85,7 +85,7 @@ export function covers(dated: Dated, day: string, beginning: string): boolean {
 }
 
 /** Compares only what both ends name. Without a year, a span may run over New Year. */
-function isInSpan({ from, to }: Span, local: string): boolean {
+function isInSpan({ from, to }: DateSpan, local: string): boolean {
   const [year = 0, month = 0, day = 0] = local.split('-').map(Number)
   const rank = (of: CalendarDay) =>
     of.day +

@@ -168,18 +168,18 @@ export const ticketTypesAtMost = 500
 /** By default an event stops selling half an hour after its start. */
 const salesAfterStartMs = 30 * 60_000
 
-type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
+type EventSaleTimes = Pick<Event, 'start' | 'end' | 'salesUntil'>
 
 /** When an event stops selling, in epoch milliseconds. */
-export const salesEndMs = ({ start, end, salesUntil = end }: Timed): number =>
+export const salesEndMs = ({ start, end, salesUntil = end }: EventSaleTimes): number =>
   salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
 
 /** An event's status as a list shows it: closed once its sale has ended. */
-export const statusAt = (event: Timed & Pick<Event, 'status'>, nowMs: number): EventStatus =>
+export const statusAt = (event: EventSaleTimes & Pick<Event, 'status'>, nowMs: number): EventStatus =>
   event.status === 'on-sale' && nowMs > salesEndMs(event) ? 'closed' : event.status
 
 /** Whether an event's sale would close before it opens. */
-export const isNeverSold = (event: Timed & Pick<Event, 'salesFrom'>): boolean =>
+export const isNeverSold = (event: EventSaleTimes & Pick<Event, 'salesFrom'>): boolean =>
   event.salesFrom !== undefined && Date.parse(event.salesFrom) >= salesEndMs(event)
 
 /**
@@ -207,7 +207,7 @@ export function whyNotOnSale(
 const listedAfterStartMs = 12 * 3_600_000
 
 /** Whether an event still belongs in the list at `nowMs` (epoch milliseconds). */
-export function isListed(event: Timed, nowMs: number): boolean {
+export function isListed(event: EventSaleTimes, nowMs: number): boolean {
   return Math.max(Date.parse(event.end ?? event.start) + listedAfterStartMs, salesEndMs(event)) >= nowMs
 }
 

@@ -1,35 +1,35 @@
 import { isDoubtful } from '../base/clock-time'
 import type { DatePattern } from './date-pattern'
-import type { PatternProblem, Word } from './pattern-words'
+import type { PatternProblem, PatternToken } from './pattern-words'
 
 /* Reads each word of a pattern beside its neighbours, since one word may limit or explain another. */
 
-type Limits = Pick<DatePattern, 'from' | 'until'>
+type PatternBounds = Pick<DatePattern, 'from' | 'until'>
 
 /** The words with their final meanings, and the days that limit the whole pattern; or the first question. */
-export function inContext(typed: readonly Word[]): { words: Word[]; limits: Limits } | PatternProblem {
+export function inContext(typed: readonly PatternToken[]): { words: PatternToken[]; limits: PatternBounds } | PatternProblem {
   const unknown = typed.find(isOutOfPlace)
   if (unknown) return { problem: 'unknown', text: unknown.text }
   const limited = withoutLimits(withHalves(merged(decided(typed))))
   return 'problem' in limited ? limited : (limited.words.map(questionAt).find(Boolean) ?? limited)
 }
 
-const isDays = (word: Word | undefined) => word?.is === 'weekdays' || word?.is === 'turns'
-const isDaily = (word: Word | undefined) => word?.is === 'weekdays' && word.to - word.from === 6
+const isDays = (word: PatternToken | undefined) => word?.is === 'weekdays' || word?.is === 'turns'
+const isDaily = (word: PatternToken | undefined) => word?.is === 'weekdays' && word.to - word.from === 6
 /** No `and` parts it from the word before. */
-const isClose = (word: Word | undefined) => word !== undefined && !word.leads.includes('and')
+const isClose = (word: PatternToken | undefined) => word !== undefined && !word.leads.includes('and')
 
 /** The numbers of `every 14 days` and of `Sat 12 19:30` are no hours. */
-function isOutOfPlace({ is, leads }: Word, n: number, words: readonly Word[]): boolean {
+function isOutOfPlace({ is, leads }: PatternToken, n: number, words: readonly PatternToken[]): boolean {
   if (is !== 'either') return is === 'unknown'
   const next = words[n + 1]
   return leads.includes('every') || (isDays(words[n - 1]) && next?.is === 'time' && isClose(next))
 }
 
 /** Decides which numbers are days and which are times. */
-function decided(words: readonly Word[]): Word[] {
+function decided(words: readonly PatternToken[]): PatternToken[] {
   let isNot = false
-  return words.map((word, n): Word => {
+  return words.map((word, n): PatternToken => {
     const [before, next] = [words[n - 1], words[n + 1]]
     if (word.is === 'not' || word.is === 'time') isNot = word.is === 'not'
     if (word.is !== 'either') return word
@@ -43,7 +43,7 @@ function decided(words: readonly Word[]): Word[] {
 }
 
 /** `Sat 26 Dec` is one day, and `daily Tue to Sat` is five. */
-function merged(words: readonly Word[]): Word[] {
+function merged(words: readonly PatternToken[]): PatternToken[] {
   const isOfDate = (n: number) => {
     const [word, next] = [words[n], words[n + 1]]
     const isOne =
@@ -54,7 +54,7 @@ function merged(words: readonly Word[]): Word[] {
     const endsWeekdays = words[n - 1]?.is === 'to' && words[n - 2]?.is === 'weekdays'
     return isOne && !endsWeekdays && next?.is === 'day' && next.day.month && next.leads.length === 0
   }
-  return words.flatMap((word, n): Word | [] => {
+  return words.flatMap((word, n): PatternToken | [] => {
     const [before, next] = [words[n - 1], words[n + 1]]
     if (isOfDate(n) || (isDaily(word) && [before, next].some(one => isDays(one) && !isDaily(one)))) return []
     if (word.is !== 'day' || before?.is !== 'weekdays' || !isOfDate(n - 1)) return word
@@ -63,9 +63,9 @@ function merged(words: readonly Word[]): Word[] {
 }
 
 /** The `pm` of `2.30 and 7.30pm` covers the times before it, as far as they stay in their order. So does an `am`. */
-function withHalves(words: readonly Word[]): Word[] {
+function withHalves(words: readonly PatternToken[]): PatternToken[] {
   let later: string | undefined
-  const settle = (word: Word): Word => {
+  const settle = (word: PatternToken): PatternToken => {
     if (word.is !== 'time') {
       if (word.is !== 'comma') later = undefined
       return word
@@ -80,9 +80,9 @@ function withHalves(words: readonly Word[]): Word[] {
 }
 
 /** Takes out `from 12 Feb` and `until 3 Mar`. A span such as `from 12 to 14 Feb 19:30` that no weekday touches names dates, and stays. */
-function withoutLimits(all: readonly Word[]): ReturnType<typeof inContext> {
-  const words: Word[] = []
-  const limits: Limits = {}
+function withoutLimits(all: readonly PatternToken[]): ReturnType<typeof inContext> {
+  const words: PatternToken[] = []
+  const limits: PatternBounds = {}
   const parts = all.filter((word, n) => word.is === 'time' && isDays(all[n - 1])).length
   for (let n = 0; n < all.length; n++) {
     const [before, word] = [words.at(-1), all[n]]
@@ -112,7 +112,7 @@ function withoutLimits(all: readonly Word[]): ReturnType<typeof inContext> {
   return { words, limits }
 }
 
-function questionAt(word: Word, n: number, words: readonly Word[]): PatternProblem | undefined {
+function questionAt(word: PatternToken, n: number, words: readonly PatternToken[]): PatternProblem | undefined {
   const [before, next] = [words[n - 1], words[n + 1]]
   const { text } = word
   if (word.is === 'time' && word.orLater) {

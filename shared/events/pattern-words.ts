@@ -1,11 +1,11 @@
 import { type ClockTime, clockTime, dayPart, noon } from '../base/clock-time'
-import type { CalendarDay, Turn } from './date-pattern'
+import type { CalendarDay, WeekdayRecurrence } from './date-pattern'
 
 /* Splits a typed pattern of dates into its words. It reads English and German, whatever the screen's language is. */
 
 type Meaning =
   | { is: 'weekdays'; from: number; to: number }
-  | { is: 'turns'; turns: Turn[]; isOfMonth: boolean }
+  | { is: 'turns'; turns: WeekdayRecurrence[]; isOfMonth: boolean }
   | { is: 'day'; day: CalendarDay }
   | ({ is: 'time' } & ClockTime)
   /** `20` is a day or an hour, and `20.10` is a day or a time: the words around it decide. */
@@ -15,7 +15,7 @@ type Meaning =
 /** A small word that changes the meaning of the next one. */
 type Lead = 'and' | 'from' | 'every'
 
-export type Word = Meaning & { text: string; leads: Lead[] }
+export type PatternToken = Meaning & { text: string; leads: Lead[] }
 
 /** Where a pattern cannot be read without asking. `text` quotes the words. */
 export type PatternProblem =
@@ -38,7 +38,7 @@ const year = '(?:\\s+(?<year>20[2-9]\\d)(?!\\d))?'
 const whole = (words: string) => `(?:${words})(?!\\p{L})\\.?`
 
 const weekday = whole(`(?:${weekdays.join('|')})s?`)
-const nths: [Turn['nth'], string][] = [
+const nths: [WeekdayRecurrence['nth'], string][] = [
   [1, '1st|1\\.|first|erste[nr]?'],
   [2, '2nd|2\\.|second|zweite[nr]?'],
   [3, '3rd|3\\.|third|dritte[nr]?'],
@@ -54,11 +54,11 @@ const clock = '(?<hour>\\d\\d?)(?:[:.](?<minute>\\d\\d))?'
 const half =
   '\\s*(?<half>p\\.?m|a\\.m|(?<=\\d)am|am(?!\\s*(?:\\d|\\p{L}+(?:tag|woch|ende)))|uhr|h)(?![\\p{L}\\d])'
 
-type Parts = Record<string, string | undefined>
+type PatternMatchGroups = Record<string, string | undefined>
 const unknown: Meaning = { is: 'unknown' }
 
 /** Each form with its meaning. The first form that fits is taken; one without a meaning is skipped. */
-const meanings: [string, (((parts: Parts) => Meaning) | Lead)?][] = [
+const meanings: [string, (((parts: PatternMatchGroups) => Meaning) | Lead)?][] = [
   ['(?<year>\\d{4})-(?<month>\\d\\d)-(?<day>\\d\\d)', asDay],
   [
     `(?<which>${nth}(?:\\s*(?:and|und|[&+,])\\s*${nth})*)\\s*(?<name>${weekday})(?<month>\\s+${ofMonth})?`,
@@ -94,8 +94,8 @@ const meanings: [string, (((parts: Parts) => Meaning) | Lead)?][] = [
 ]
 const forms = meanings.map(([form, meaning]) => ({ form: new RegExp(form, 'iuy'), meaning }))
 
-export function wordsOf(typed: string): Word[] {
-  const words: Word[] = []
+export function wordsOf(typed: string): PatternToken[] {
+  const words: PatternToken[] = []
   let leads: Lead[] = []
   for (let at = 0; at < typed.length; )
     for (const { form, meaning } of forms) {
@@ -115,7 +115,7 @@ export function wordsOf(typed: string): Word[] {
 
 const span = (from: number, to: number): Meaning => ({ is: 'weekdays', from, to })
 
-function asDay({ day, month, name, year }: Parts): Meaning {
+function asDay({ day, month, name, year }: PatternMatchGroups): Meaning {
   const named = name && months.findIndex(form => new RegExp(form, 'i').test(name)) + 1
   const read = {
     day: Number(day),
@@ -129,18 +129,18 @@ function asDay({ day, month, name, year }: Parts): Meaning {
     : unknown
 }
 
-function asTime(parts: Parts): Meaning {
+function asTime(parts: PatternMatchGroups): Meaning {
   const read = clockTime(parts)
   return read ? { is: 'time', ...read } : unknown
 }
 
-function asTurns({ which = '', name = '', month }: Parts): Meaning {
+function asTurns({ which = '', name = '', month }: PatternMatchGroups): Meaning {
   const weekday = weekdays.findIndex(names => new RegExp(`^${whole(`(?:${names})s?`)}`, 'iu').test(name))
   const turns = nths.flatMap(([nth, words]) => (new RegExp(words, 'i').test(which) ? { weekday, nth } : []))
   return { is: 'turns', turns, isOfMonth: month !== undefined }
 }
 
-function asEither({ first, second }: Parts): Meaning {
+function asEither({ first, second }: PatternMatchGroups): Meaning {
   const [day, time] = [asDay({ day: first, month: second }), asTime({ hour: first, minute: second })]
   if (day.is === 'day' && time.is === 'time') return { ...time, is: 'either', day: day.day }
   return day.is === 'day' ? day : time

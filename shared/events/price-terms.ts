@@ -3,7 +3,7 @@ import type { TicketLine } from '../orders/order'
 import { ownSeatOn, seasonTicketOf } from '../seasons/card'
 import type { Price } from './event'
 
-type Ticket = Pick<
+type PricedTicket = Pick<
   TicketLine,
   | 'eventId'
   | 'ticketType'
@@ -19,7 +19,7 @@ type Ticket = Pick<
   | 'isComp'
 >
 
-type Seat = Pick<TicketLine, 'areaName' | 'placeLabel'>
+type SeatLabel = Pick<TicketLine, 'areaName' | 'placeLabel'>
 
 /** The conditions of a price. A ticket keeps those that applied when it was held. */
 export const termsOf = ({
@@ -45,17 +45,17 @@ export const isForOne = ({ party, fromCount }: Price): boolean => !party && !fro
 export const isPaidByOne = (price: Price): boolean => price.priceMinor > 0 && isForOne(price)
 
 /** Tickets with the same name form parties, in their order. */
-const partyName = (ticket: Ticket) =>
+const partyName = (ticket: PricedTicket) =>
   [ticket.eventId, ticket.ticketType, ticket.priceType, ticket.party, ticket.partyMinor].join(' ')
 
 /** Tickets with the same name count together towards `fromCount`, whatever their zones. */
-const countName = ({ eventId, priceType }: Ticket) => `${eventId} ${priceType}`
+const countName = ({ eventId, priceType }: PricedTicket) => `${eventId} ${priceType}`
 
 /**
  * Gives each ticket of a party its share of the sum, so that a whole party adds up to it exactly. The first tickets
  * bear what does not divide. A ticket whose price was overridden keeps that price.
  */
-export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Line[] {
+export function withPartyShares<Line extends PricedTicket>(lines: readonly Line[]): Line[] {
   const counts = new Map<string, number>()
   return lines.map(line => {
     const { party, partyMinor } = line
@@ -74,25 +74,25 @@ export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Li
  * away stays free in its performance, unless the new place is dearer. A date of a season ticket keeps its saving:
  * its share moves by the difference of the two single prices.
  */
-export function withSharesOf<Line extends Ticket>(
-  given: readonly (Ticket & Partial<Seat>)[],
+export function withSharesOf<Line extends PricedTicket>(
+  given: readonly (PricedTicket & Partial<SeatLabel>)[],
   taken: readonly Line[],
 ): Line[] {
   const left = [...given]
-  const replaced = (fits: (old: Ticket) => boolean) => {
+  const replaced = (fits: (old: PricedTicket) => boolean) => {
     const at = left.findIndex(fits)
     return at < 0 ? undefined : left.splice(at, 1)[0]
   }
   return taken.map((line, n) => {
     if (line.repriced || line.season) return line
-    const hasOwn = (old: Ticket) => taken.slice(n + 1).some(later => later.priceType === old.priceType)
+    const hasOwn = (old: PricedTicket) => taken.slice(n + 1).some(later => later.priceType === old.priceType)
     const requests = [
-      (old: Ticket) => old.priceType === line.priceType,
-      (old: Ticket) => !hasOwn(old),
+      (old: PricedTicket) => old.priceType === line.priceType,
+      (old: PricedTicket) => !hasOwn(old),
       () => true,
     ]
     // Each person keeps their own: first on the same date, and first by their price.
-    const [fitting] = [(old: Ticket) => old.eventId === line.eventId, () => true].flatMap(isOnDate =>
+    const [fitting] = [(old: PricedTicket) => old.eventId === line.eventId, () => true].flatMap(isOnDate =>
       requests.flatMap(fits => left.filter(old => old.season && isOnDate(old) && fits(old))),
     )
     const subscribed = line.party ? undefined : replaced(old => old === fitting)
@@ -128,10 +128,10 @@ export function withSharesOf<Line extends Ticket>(
 }
 
 /** An imported ticket has no list price, so no place of its performance is known to be dearer. */
-const isOldCompFor = ({ eventId, priceMinor, oldPrice }: Ticket, line: Ticket): boolean =>
+const isOldCompFor = ({ eventId, priceMinor, oldPrice }: PricedTicket, line: PricedTicket): boolean =>
   oldPrice !== undefined && priceMinor === 0 && eventId === line.eventId
 
-const isGiftFor = ({ eventId, priceMinor, party, repriced }: Ticket, line: Ticket): boolean =>
+const isGiftFor = ({ eventId, priceMinor, party, repriced }: PricedTicket, line: PricedTicket): boolean =>
   eventId === line.eventId &&
   priceMinor === 0 &&
   !party &&
@@ -139,7 +139,7 @@ const isGiftFor = ({ eventId, priceMinor, party, repriced }: Ticket, line: Ticke
   (repriced?.listedMinor ?? 0) >= line.priceMinor
 
 /** The tickets that share a party's or a package's sum with `line`, which is one of `lines`. Without either, only `line`. */
-export function partyOf<Line extends Ticket>(lines: readonly Line[], line: Line): Line[] {
+export function partyOf<Line extends PricedTicket>(lines: readonly Line[], line: Line): Line[] {
   const { party } = line
   if (line.season) return seasonTicketOf(lines, line)
   if (!party) return [line]
@@ -155,7 +155,7 @@ export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
  * @param before for an exchange, the order's tickets until now. A price is checked only if it gains tickets, so that
  * one member of a family can change seats
  */
-export function unmetPrice(lines: readonly Ticket[], before: readonly Ticket[] = []): UnmetPrice | undefined {
+export function unmetPrice(lines: readonly PricedTicket[], before: readonly PricedTicket[] = []): UnmetPrice | undefined {
   if (!lines.some(line => line.party || line.fromCount || line.season)) return undefined
   const dates = gainedCounts(lines, before, line => line.season?.holderId ?? '')
   const parties = gainedCounts(lines, before, partyName)
@@ -176,14 +176,14 @@ export function unmetPrice(lines: readonly Ticket[], before: readonly Ticket[] =
 }
 
 /** @throws Refusal `PRICE_NOT_MET` */
-export function requirePricesMet(lines: readonly Ticket[], before?: readonly Ticket[]): void {
+export function requirePricesMet(lines: readonly PricedTicket[], before?: readonly PricedTicket[]): void {
   const unmet = unmetPrice(lines, before)
   if (unmet) throw new Refusal('PRICE_NOT_MET', unmet)
 }
 
 /** How many tickets have each name. Leaves out the names of which `before` has as many. */
-function gainedCounts(lines: readonly Ticket[], before: readonly Ticket[], nameOf: (line: Ticket) => string) {
-  const countsOf = (tickets: readonly Ticket[]) => {
+function gainedCounts(lines: readonly PricedTicket[], before: readonly PricedTicket[], nameOf: (line: PricedTicket) => string) {
+  const countsOf = (tickets: readonly PricedTicket[]) => {
     const counts = new Map<string, number>()
     for (const name of tickets.map(nameOf)) counts.set(name, (counts.get(name) ?? 0) + 1)
     return counts
@@ -197,10 +197,10 @@ function gainedCounts(lines: readonly Ticket[], before: readonly Ticket[], nameO
  * @param singleMinor what one person alone pays for such a ticket; undefined if that is not sold
  */
 export function shortfallMinor(
-  lines: readonly Ticket[],
-  singleMinor: (line: Ticket) => number | undefined,
+  lines: readonly PricedTicket[],
+  singleMinor: (line: PricedTicket) => number | undefined,
 ): number {
-  const isShort = (line: Ticket) =>
+  const isShort = (line: PricedTicket) =>
     partyOf(lines, line).length < (line.party ?? 1) ||
     lines.filter(other => countName(other) === countName(line)).length < (line.fromCount ?? 0)
   return lines

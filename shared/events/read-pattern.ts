@@ -1,13 +1,13 @@
-import { type CalendarDay, type DatePattern, isWithin, type Span, type Turn } from './date-pattern'
+import { type CalendarDay, type DatePattern, isWithin, type DateSpan, type WeekdayRecurrence } from './date-pattern'
 import { inContext } from './pattern-context'
-import { type PatternProblem, type Word, wordsOf } from './pattern-words'
+import { type PatternProblem, type PatternToken, wordsOf } from './pattern-words'
 
 /** Some days with their times. `isNot`: they are left out. */
 interface Clause {
   isNot: boolean
   weekdays: number[]
-  days: Span[]
-  turns: Turn[]
+  days: DateSpan[]
+  turns: WeekdayRecurrence[]
   times: string[]
   /** Of an exception: the clause that it follows without a comma. */
   follows?: Clause | undefined
@@ -49,8 +49,8 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
 }
 
 /** Turns `7.30pm Tue-Sat, 2.30pm Sat` round, if every time before the exceptions is directly followed by its days. */
-function daysFirst(words: readonly Word[]): readonly Word[] {
-  const letters: Partial<Record<Word['is'], string>> = { time: 't', comma: ',', not: '!' }
+function daysFirst(words: readonly PatternToken[]): readonly PatternToken[] {
+  const letters: Partial<Record<PatternToken['is'], string>> = { time: 't', comma: ',', not: '!' }
   const [shape = ''] = words
     .map(({ is }) => letters[is] ?? 'd')
     .join('')
@@ -91,7 +91,7 @@ function mayMeanOneTime({ follows, times, days, ...exception }: Clause, wanted: 
     .some(other => other.times.some(time => !follows.times.includes(time)))
 }
 
-function clausesOf(words: readonly Word[]): Clause[] | PatternProblem {
+function clausesOf(words: readonly PatternToken[]): Clause[] | PatternProblem {
   const clauses: Clause[] = []
   const begin = (isNot: boolean, text: string) => {
     const clause: Clause = { isNot, weekdays: [], days: [], turns: [], times: [], text }
@@ -131,7 +131,7 @@ function ownerOfTime(clauses: Clause[]): Clause | undefined {
 }
 
 /** Days join a clause until it has a time. After `not`, a comma before days with a time begins a new one. */
-function goesOn(clause: Clause, words: readonly Word[], n: number): boolean {
+function goesOn(clause: Clause, words: readonly PatternToken[], n: number): boolean {
   if (clause.times.length > 0 || words.slice(0, n).findLast(({ is }) => is !== 'comma')?.is === 'time')
     return false
   const isTimed =
@@ -140,10 +140,10 @@ function goesOn(clause: Clause, words: readonly Word[], n: number): boolean {
 }
 
 /** `not on the 24th 19:30 and the 31st 19:30` leaves both out. */
-const staysNot = (last: Clause | undefined, words: readonly Word[], n: number) =>
+const staysNot = (last: Clause | undefined, words: readonly PatternToken[], n: number) =>
   last?.isNot === true && last.times.length > 0 && words[n - 1]?.is !== 'comma'
 
-function addDays(clause: Clause, first: Word, last: Word): void {
+function addDays(clause: Clause, first: PatternToken, last: PatternToken): void {
   if (first.is === 'weekdays' && last.is === 'weekdays')
     clause.weekdays.push(...everyWeekday.filter(weekday => isWithin(weekday, first.from, last.to)))
   if (first.is === 'turns') clause.turns.push(...first.turns)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { leadingSale, type Sale, saleStateOf } from './sale-state'
+import { leadingSale, type EventSalePeriod, saleStateOf } from './sale-state'
 
 const at = (time: string) => `2026-12-01T${time}:00Z`
-const sale: Sale = { status: 'on-sale', start: at('19:30'), end: at('22:00'), salesFrom: at('10:00') }
+const sale: EventSalePeriod = { status: 'on-sale', start: at('19:30'), end: at('22:00'), salesFrom: at('10:00') }
 
 it.each([
   ['09:59', 'not-yet'],
@@ -17,7 +17,7 @@ it('lets the date that sells, or opens first, stand for its run', () => {
     { ...sale, salesFrom: at('09:00') },
     { ...sale, salesFrom: at('07:00') },
   ]
-  const closed: Sale = { ...sale, status: 'closed' }
+  const closed: EventSalePeriod = { ...sale, status: 'closed' }
   expect(leadingSale([closed, sale, sooner], nowMs)).toBe(sooner)
   expect(leadingSale([sooner, open], nowMs)).toBe(open)
   expect(leadingSale([{ ...sale, status: 'cancelled' }, closed], nowMs)).toBe(closed)

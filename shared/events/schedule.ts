@@ -19,29 +19,29 @@ export const instantBefore = (start: string, minutes: number): string =>
 export const usualHours = 3
 
 /** When and where an event takes place. `start` and `end` are instants. */
-export interface Booking {
+export interface HallBooking {
   start: string
   end?: string | null | undefined
   location: string
   hallId?: string | undefined
 }
 
-type Where = Pick<Booking, 'location' | 'hallId'>
+type EventLocation = Pick<HallBooking, 'location' | 'hallId'>
 
 /** An event without a plan is known by its location only. */
-export const isSameHall = (a: Where, b: Where): boolean =>
+export const isSameHall = (a: EventLocation, b: EventLocation): boolean =>
   a.hallId && b.hallId ? a.hallId === b.hallId : isSameName(a.location, b.location)
 
 /** When an event is taken to end, in epoch milliseconds. */
-export const endMsOf = ({ start, end }: Pick<Booking, 'start' | 'end'>): number =>
+export const endMsOf = ({ start, end }: Pick<HallBooking, 'start' | 'end'>): number =>
   end ? Date.parse(end) : Date.parse(start) + usualHours * 3_600_000
 
-function spanOf<T extends Booking>(booking: T) {
+function spanOf<T extends HallBooking>(booking: T) {
   return { booking, fromMs: Date.parse(booking.start), untilMs: endMsOf(booking) }
 }
 
 /** Each of `wanted` that needs its hall while one of `booked`, or an earlier one of `wanted`, does; with that one. */
-export function overlapsOf<T extends Booking>(
+export function overlapsOf<T extends HallBooking>(
   wanted: readonly T[],
   booked: readonly T[],
 ): { own: T; other: T }[] {

@@ -9,8 +9,8 @@ export const listedNames = {
   eventTypes: event.shape.type,
   locations: event.shape.location,
 }
-export type ListName = keyof typeof listedNames
-export const listNames = Object.keys(listedNames) as ListName[]
+export type VenueListName = keyof typeof listedNames
+export const listNames = Object.keys(listedNames) as VenueListName[]
 
 export const postalAddress = z.object({
   street: z.string().trim().max(120),

@@ -2,14 +2,14 @@ import { type XmlElement, XmlText } from '@rgrove/parse-xml'
 import { columnsAtMost, newSheet, numberAsShown, type Sheet, wholeMonth } from './sheet'
 import { childrenOf, elementsIn, tagOf } from './xml'
 
-type Attributes = Record<string, string | undefined>
+type XmlAttributes = Record<string, string | undefined>
 
 /** @param content the file `content.xml` of an OpenDocument spreadsheet */
 export function odsSheets(content: XmlElement): Sheet[] {
   const styles = new Map(
     elementsIn(childrenOf(content, 'automatic-styles')[0], 'style').map(style => [
       style.attributes['style:name'],
-      Object.assign({}, ...childrenOf(style).map(({ attributes }) => attributes)) as Attributes,
+      Object.assign({}, ...childrenOf(style).map(({ attributes }) => attributes)) as XmlAttributes,
     ]),
   )
   const styleOf = ({ attributes }: XmlElement) => styles.get(attributes['table:style-name'])
@@ -18,7 +18,7 @@ export function odsSheets(content: XmlElement): Sheet[] {
     .map(table => sheetOf(table, style => styles.get(style) ?? {}))
 }
 
-function sheetOf(table: XmlElement, lookOf: (style: string | undefined) => Attributes): Sheet {
+function sheetOf(table: XmlElement, lookOf: (style: string | undefined) => XmlAttributes): Sheet {
   const { sheet, add } = newSheet(table.attributes['table:name'])
   // LibreOffice leaves out the style of a cell that has its column's.
   const columns = repeated(elementsIn(table, 'table-column'))

@@ -1,7 +1,7 @@
 import { UnreadableFile } from './unreadable'
 
 /** A line of a table that is not blank. `number` counts from 1, as a spreadsheet shows it. */
-export interface Line {
+export interface SheetLine {
   number: number
   cells: string[]
   /** The colour behind each cell, in a workbook. */
@@ -13,7 +13,7 @@ export interface Line {
 export interface Sheet {
   /** Empty for a text file. */
   name: string
-  lines: Line[]
+  lines: SheetLine[]
   /** A text ends without a line break, in a row with fewer cells than all before it. */
   isCut?: boolean
 }
@@ -30,7 +30,7 @@ export function newSheet(name = '') {
   let cellCount = 0
   return {
     sheet,
-    add(line: Line): void {
+    add(line: SheetLine): void {
       const length = line.cells.findLastIndex(cell => cell.trim() !== '') + 1
       if (length === 0) return
       cellCount += length

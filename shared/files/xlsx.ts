@@ -2,7 +2,7 @@ import type { XmlElement } from '@rgrove/parse-xml'
 import { columnsAtMost, newSheet, numberAsShown, type Sheet, wholeMonth } from './sheet'
 import { childrenOf, elementsIn, tagOf } from './xml'
 
-interface Style {
+interface CellStyle {
   fill: string | undefined
   isStruck: boolean
   shows: 'date' | 'month' | 'percent' | 'number'
@@ -31,11 +31,11 @@ export function xlsxSheets(part: (path: string) => XmlElement | undefined): Shee
     })
 }
 
-function sheetOf(name: string | undefined, root: XmlElement | undefined, strings: string[], styles: Style[]) {
+function sheetOf(name: string | undefined, root: XmlElement | undefined, strings: string[], styles: CellStyle[]) {
   const { sheet, add } = newSheet(name)
   for (const [n, row] of elementsIn(root, 'row').entries()) {
     const cells: string[] = []
-    const fills: Style['fill'][] = []
+    const fills: CellStyle['fill'][] = []
     let isStruck = false
     let column = -1
     for (const cell of childrenOf(row, 'c')) {
@@ -73,7 +73,7 @@ const stringOf = (item: XmlElement) =>
 
 const dayZero = Date.UTC(1899, 11, 30)
 
-function textIn(cell: XmlElement, strings: string[], style: Style | undefined): string {
+function textIn(cell: XmlElement, strings: string[], style: CellStyle | undefined): string {
   const [inline] = childrenOf(cell, 'is')
   if (inline) return stringOf(inline)
   const value = childrenOf(cell, 'v')[0]?.text ?? ''
@@ -95,7 +95,7 @@ function momentOf(days: number): string | undefined {
   return days < 1 ? text?.slice(11, 16) : text?.slice(0, 16).replace('T00:00', '')
 }
 
-function stylesOf(root: XmlElement | undefined): Style[] {
+function stylesOf(root: XmlElement | undefined): CellStyle[] {
   const listed = (tag: string) => childrenOf(childrenOf(root, tag)[0])
   const fills = listed('fills').map(fill => {
     const { rgb, theme, indexed, tint = '' } = elementsIn(fill, 'fgColor')[0]?.attributes ?? {}
@@ -120,14 +120,14 @@ function stylesOf(root: XmlElement | undefined): Style[] {
   }))
 }
 
-function codeShownBy(format: string): Style['code'] {
+function codeShownBy(format: string): CellStyle['code'] {
   const [, start = '', digits = ''] = /^((?:"[\p{L}\d /-]*"|\\[\p{L}-])*)(0[0\s\\"-]*|#)$/u.exec(format) ?? []
   const shown = start.replace(/["\\]/g, '')
   return digits ? { start: shown, digits: digits.replace(/[^0]/g, '').length } : undefined
 }
 
 /** The formats up to 49 are built in, and have no code. */
-function shownBy(format: number, code = ''): Style['shows'] {
+function shownBy(format: number, code = ''): CellStyle['shows'] {
   const signs = code.replace(/".*?"|\[.*?\]|\\./g, '')
   if (format === 17 || (/y/i.test(signs) && !/d/i.test(signs))) return 'month'
   if ((format >= 14 && format <= 22) || /[dyh]/i.test(signs)) return 'date'

@@ -3,10 +3,10 @@ import { boxOf, ellipse, middleOf, rectangle } from './files/geometry'
 import type { Point } from './seating-blocks'
 
 /** What stands among the seats: a pillar or a sound desk. A plan stores it as a fixture of the kind `other`. */
-export type Obstacle = 'pillar' | 'desk'
+export type HallObstacle = 'pillar' | 'desk'
 
 /** The outline of an obstacle that takes the room of these seats. A pillar is round. */
-export function outlineOver(obstacle: Obstacle, seats: readonly Point[]): [number, number][] {
+export function outlineOver(obstacle: HallObstacle, seats: readonly Point[]): [number, number][] {
   const { left, top, right, bottom } = boxOf(seats)
   const [width, depth] = [right - left + 0.9, bottom - top + 0.9]
   const { x, y } = middleOf(seats)

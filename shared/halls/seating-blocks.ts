@@ -5,7 +5,7 @@ import type { Seat, SeatKind, Section, Stage } from './venue'
 export { distance, type Point } from './row-order'
 
 /** Seats of one row that stand side by side, in their order, without an aisle between them; or those of one table. */
-export interface Block {
+export interface SeatingBlock {
   row: string
   isTable: boolean
   seats: readonly Seat[]
@@ -38,14 +38,14 @@ const usualGrade = 3
 /** Every seat with a restricted view comes after all others. */
 const restrictedViewCost = 10_000
 
-const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonly Block[] }>()
+const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonly SeatingBlock[] }>()
 
 /**
  * The blocks of a section, the one with the best seat first. Without `spares`, the result is cached for each section.
  * @param stage the stage that the seats face; by default, a point in front of the section's middle
  * @param spares wheelchair places to put in instead of the seats that they replace. All other such places are left out
  */
-export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[] = []): readonly Block[] {
+export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[] = []): readonly SeatingBlock[] {
   if (spares.length > 0) return layOut(section, stage, spares)
   const known = laidOut.get(section)
   if (known && known.stage === stage) return known.blocks
@@ -57,7 +57,7 @@ export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[
 /** A seat for anybody: wheelchair places and companion seats are given on request only. */
 export const isForAnybody = (kind: SeatKind) => kind === 'seat' || kind === 'restricted-view'
 
-function layOut(section: Section, stage: Stage | undefined, spares: readonly Seat[]): Block[] {
+function layOut(section: Section, stage: Stage | undefined, spares: readonly Seat[]): SeatingBlock[] {
   const takenOut = new Set(spares.flatMap(spare => spare.insteadOf ?? []))
   const stands = (seat: Seat) => (seat.insteadOf ? spares.includes(seat) : !takenOut.has(seat.slot))
   const rows = section.rows.map(row => ({ ...row, seats: inOrder(row.seats.filter(stands)) }))
@@ -83,9 +83,9 @@ function pitchOf(steps: readonly number[]): number | undefined {
 }
 
 function blockOf(
-  ofRow: Pick<Block, 'row' | 'isTable' | 'facing' | 'pitch' | 'rowCost'>,
+  ofRow: Pick<SeatingBlock, 'row' | 'isTable' | 'facing' | 'pitch' | 'rowCost'>,
   seats: Seat[],
-): Block {
+): SeatingBlock {
   const costs = seats.map(
     seat =>
       ofRow.rowCost +

@@ -13,7 +13,7 @@ import { holdRules } from './rules-shape'
 
 /** The places of a performance that are blocked on the same terms. `due`: those that its kind's rule would let go now. */
 const hold = z.looseObject({ why: blockWhy, ranges: z.array(slotRange), due: z.array(slotRange) })
-export type Hold = z.infer<typeof hold>
+export type HouseSeatHold = z.infer<typeof hold>
 
 const houseSeatsOfEvent = z.looseObject({
   holds: z.array(hold),

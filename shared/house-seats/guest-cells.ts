@@ -10,7 +10,7 @@ export interface ListedGuest {
   host: string
 }
 
-export interface Doubt {
+export interface GuestWarning {
   problem:
     | 'name'
     | 'count'
@@ -34,7 +34,7 @@ export interface Doubt {
   unread?: string | undefined
 }
 
-export type Reading = ListedGuest | Doubt
+export type ParsedGuest = ListedGuest | GuestWarning
 
 export const separatorOf = (line: string): string => ['\t', ';'].find(one => line.includes(one)) ?? ','
 
@@ -68,7 +68,7 @@ const remarkWord =
 const remark = new RegExp(`(?<=[(,;\\t] *)(${remarkWord})\\b|\\b(${remarkWord})(?=\\W*$)`, 'i')
 
 /** A remark begins a cell or a bracket, or ends the text. It is neither a name nor a host. */
-export function remarkIn(text: string): Doubt | undefined {
+export function remarkIn(text: string): GuestWarning | undefined {
   const unread = remark.exec(text)?.[0]
   return unread ? { problem: 'remark', unread } : undefined
 }
@@ -97,7 +97,7 @@ export const fitsHost = (host: string): boolean =>
   hostWords.test(host) && !countOrSeat.test(host) && !yes.test(host) && !no.test(host)
 
 /** The guest, if each part fits its place. */
-export function checked(guest: ListedGuest): Reading {
+export function checked(guest: ListedGuest): ParsedGuest {
   const { name, count, host } = guest
   if (name === '' || Math.max(name.length, host.length) > longestName) return { problem: 'name' }
   if (!fitsName(name)) return { problem: 'unclear' }

@@ -5,7 +5,7 @@ import {
   countIn,
   isSeveral,
   no,
-  type Reading,
+  type ParsedGuest,
   separatorOf,
   unquoted,
   yes,
@@ -23,10 +23,10 @@ const headings = {
   answer: /^(rsvp|attending|coming|confirmed|zusage|zugesagt|kommt)$/,
   unused: /^(e ?mail( address| adresse)?|(tele)?phone( number)?|mobile|tel|telefon|handy)$/,
 }
-type Kind = keyof typeof headings
-const kinds = Object.keys(headings) as Kind[]
+type GuestColumnKind = keyof typeof headings
+const kinds = Object.keys(headings) as GuestColumnKind[]
 
-function kindOf(title: string, at: number): Kind | undefined {
+function kindOf(title: string, at: number): GuestColumnKind | undefined {
   if (/^[-–#]$|^[-–] ?\S/.test(title)) return 'unused'
   const words = folded(title.replace('+', 'plus '))
   // Further right, such a column may as well count or name the companions.
@@ -34,15 +34,15 @@ function kindOf(title: string, at: number): Kind | undefined {
   return kinds.find(kind => headings[kind].test(words))
 }
 
-export interface Sheet {
+export interface GuestSheetFormat {
   separator: string
   /** By column. Nothing for one whose heading is empty, unknown, or says what an earlier one does. */
-  columns: (Kind | undefined)[]
+  columns: (GuestColumnKind | undefined)[]
   titles: string[]
 }
 
 /** Reads a line as the headings of a sheet, if one of them is that of the names. */
-export function sheetHeadedBy(line: string): Sheet | undefined {
+export function sheetHeadedBy(line: string): GuestSheetFormat | undefined {
   const separator = separatorOf(line)
   const titles = cellsOf(line, separator).map(unquoted)
   const all = titles.map(kindOf)
@@ -56,16 +56,16 @@ export function sheetHeadedBy(line: string): Sheet | undefined {
   return hasName && columns.filter(Boolean).length >= needed ? { separator, columns, titles } : undefined
 }
 
-export const unknownHeadings = ({ columns, titles }: Sheet): string[] =>
+export const unknownHeadings = ({ columns, titles }: GuestSheetFormat): string[] =>
   titles.filter((title, at) => title && !columns[at])
 
 const companionsIn = (cell: string) =>
   cell === '' || no.test(cell) ? 0 : yes.test(cell) ? 1 : countIn(cell.replace(/^\+ */, ''))
 
 /** Each cell means what its heading says, and nothing else. */
-export function readRow({ separator, columns, titles }: Sheet, row: string): Reading {
+export function readRow({ separator, columns, titles }: GuestSheetFormat, row: string): ParsedGuest {
   const cells = cellsOf(row, separator).map(unquoted)
-  const cell = (kind: Kind) => cells[columns.indexOf(kind)] ?? ''
+  const cell = (kind: GuestColumnKind) => cells[columns.indexOf(kind)] ?? ''
   const [first = '', last = ''] = [cell('first'), cell('name'), cell('last')].filter(Boolean)
   const name = last.includes(' ') ? `${last}, ${first}` : `${first} ${last}`.trim()
   if (columns.includes('answer') && !yes.test(cell('answer')))

@@ -1,14 +1,14 @@
 import { folded } from '../base/folded'
 import { personKey } from '../customers/surname'
-import type { Doubt, ListedGuest } from './guest-cells'
-import { readRow, type Sheet, sheetHeadedBy, unknownHeadings } from './guest-columns'
+import type { GuestWarning, ListedGuest } from './guest-cells'
+import { readRow, type GuestSheetFormat, sheetHeadedBy, unknownHeadings } from './guest-columns'
 import { mayBeTerms, readHeading } from './guest-headings'
 import { group, readShape } from './guest-shapes'
 
 export const guestsAtOnce = 200
 
 /** How a line was read. A heading or a total has neither a guest nor a problem. */
-export interface ReadLine extends Partial<Doubt> {
+export interface ReadLine extends Partial<GuestWarning> {
   /** From 1. */
   line: number
   typed: string
@@ -60,7 +60,7 @@ export function readGuestLines(
 ): { lines: ReadLine[]; guests: ListedGuest[]; wrong: ReadLine[] } {
   const guests = new Map<string, ListedGuest>()
   let hostAbove = usualHost
-  let sheet: Sheet | undefined
+  let sheet: GuestSheetFormat | undefined
   function read(typed: string): Omit<ReadLine, 'line' | 'typed'> {
     if (total.test(folded(typed))) return {}
     const heading = /^([^:]{1,80}):\s*$/.exec(typed)?.[1]?.trim()

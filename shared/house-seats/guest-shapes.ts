@@ -4,14 +4,14 @@ import {
   cellsOf,
   checked,
   countIn,
-  type Doubt,
+  type GuestWarning,
   isSeveral,
   namesake,
   no,
   numberOf,
   numeral,
   placesWord,
-  type Reading,
+  type ParsedGuest,
   remarkIn,
   separatorOf,
   unquoted,
@@ -81,7 +81,7 @@ const filedName = new RegExp(`^(?:[^ ,]+, *[^ ,]+(?: [^ ,]+)?|(?:(?:${particle})
 const smallWord = new RegExp(`^(${particle}|and|und|the|of|family|an|[dl]['’].+|[th][A-ZÁÉÍÓÚ].+)$`)
 
 /** Why a text is not just one name. */
-function doubtAbout(text: string): Doubt | undefined {
+function doubtAbout(text: string): GuestWarning | undefined {
   const name = text.replace(namesake, '')
   if (/^"[^"]*"$/.test(name)) return undefined
   const [first = '', second = '', ...more] = cellsOf(name, separatorOf(name))
@@ -100,7 +100,7 @@ function isSentence(name: string): boolean {
 }
 
 /** `Ada Lovelace, 2, The band` or `Tom Hale, Irish Times, 2`. */
-function inCells(cells: readonly string[], at: number, count: number, separator: string): Reading {
+function inCells(cells: readonly string[], at: number, count: number, separator: string): ParsedGuest {
   const { rest, host: before } = withoutHost(cells.slice(0, at).join(separator === ',' ? ', ' : separator))
   const [host = '', beyond] = [before, ...cells.slice(at + 1).map(unquoted)].filter(Boolean)
   if (beyond) return { problem: 'columns', unread: beyond }
@@ -111,7 +111,7 @@ function inCells(cells: readonly string[], at: number, count: number, separator:
 }
 
 /** A name with at most one mark, and at most one host before or after that. */
-function inWords(line: string): Reading {
+function inWords(line: string): ParsedGuest {
   const outer = withoutMark(line)
   const { rest, host } = withoutHost(outer.rest)
   const inner = outer.count === undefined ? withoutMark(rest) : { ...outer, rest }
@@ -134,7 +134,7 @@ function inWords(line: string): Reading {
 }
 
 /** Reads a line that has no headings above it, if it has one of the shapes that the manual lists. */
-export function readShape(typed: string): Reading {
+export function readShape(typed: string): ParsedGuest {
   const line = typed.replace(/^\s*([-•*]|\d+[.)])\s+|^\s+|[\s,;]+$/g, '').replace(/[ \u00a0]+/g, ' ')
   const separator = separatorOf(line)
   const cells = cellsOf(line, separator)

@@ -18,4 +18,4 @@ export const brought = z.looseObject({
   /** The fields that the import changed, as they were; `null` for those that were absent. Absent if it made the record. */
   before: z.record(z.string(), z.unknown()).optional(),
 })
-export type Brought = z.infer<typeof brought>
+export type ImportOrigin = z.infer<typeof brought>

@@ -3,8 +3,8 @@ import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
-import { type Entry, entriesShape, kinds } from './entries'
-import { type Fate, fateTraits } from './fates'
+import { type ImportEntry, entriesShape, kinds } from './entries'
+import { type ImportOutcome, fateTraits } from './fates'
 import { staying } from './staying'
 import { shopContract, shopRecord } from './ticketcd'
 import { venueTerms } from './venue-terms'
@@ -12,7 +12,7 @@ import { venueTerms } from './venue-terms'
 /** So many entries go in one call. */
 export const partAtMost = 1_000
 
-const fate = z.enum(Object.keys(fateTraits) as Fate[])
+const fate = z.enum(Object.keys(fateTraits) as ImportOutcome[])
 
 export const importRecord = z.looseObject({
   importId: id,
@@ -54,7 +54,7 @@ export type RefusedEntry = z.infer<typeof refusedEntry>
 export const listedAtMost = 200
 
 /** Only the till makes these entries, from records that need not fit the limits of a file. */
-const ofVenue = z.custom<Entry>()
+const ofVenue = z.custom<ImportEntry>()
 
 /** What the venue says of entries. Only a trial has `unlisted`, and `here` for entries that would be written. */
 const verdicts = z.looseObject({

@@ -175,19 +175,19 @@ export const entryShapes = {
   vouchers: voucher,
 }
 
-export type Kind = keyof typeof entryShapes
-export const kinds = Object.keys(entryShapes) as [Kind, ...Kind[]]
-export type Entry<K extends Kind = Kind> = z.infer<(typeof entryShapes)[K]>
+export type ImportKind = keyof typeof entryShapes
+export const kinds = Object.keys(entryShapes) as [ImportKind, ...ImportKind[]]
+export type ImportEntry<K extends ImportKind = ImportKind> = z.infer<(typeof entryShapes)[K]>
 
 /** A price's name as a file has it, such as `Stalls Child`. */
 export const priceHeading = ({ name, part }: { name: string; part?: string | undefined }): string =>
   part ? `${part} ${name}` : name
 
 /** Entries of one kind. */
-export type Entries = { [K in Kind]: { kind: K; entries: Entry<K>[] } }[Kind]
+export type ImportEntries = { [K in ImportKind]: { kind: K; entries: ImportEntry<K>[] } }[ImportKind]
 
 export function entriesShape(most: number) {
-  const of = <K extends Kind>(kind: K) =>
+  const of = <K extends ImportKind>(kind: K) =>
     z.strictObject({ kind: z.literal(kind), entries: z.array(entryShapes[kind]).max(most) })
   return z.discriminatedUnion('kind', [
     of('customers'),

@@ -1,4 +1,4 @@
-interface Traits {
+interface OutcomeTraits {
   /** How an import counts the row. One that is `marked` or `noted` writes something, but is no imported row. */
   counts: 'made' | 'changed' | 'marked' | 'noted' | 'unchanged' | 'refused'
   /** The manager should read these rows. */
@@ -44,21 +44,21 @@ export const fateTraits = {
   noted: { counts: 'noted' },
   void: { counts: 'unchanged' },
   refused: { counts: 'refused', staysOut: true },
-} as const satisfies Record<string, Traits>
+} as const satisfies Record<string, OutcomeTraits>
 
-export type Fate = keyof typeof fateTraits
+export type ImportOutcome = keyof typeof fateTraits
 
-export const traitsOf = (fate: Fate): Traits => fateTraits[fate]
+export const traitsOf = (fate: ImportOutcome): OutcomeTraits => fateTraits[fate]
 
-export const countOf = (fates: readonly Fate[], wanted: Fate): number =>
+export const countOf = (fates: readonly ImportOutcome[], wanted: ImportOutcome): number =>
   fates.filter(fate => fate === wanted).length
 
-export const countedAs = (fates: readonly Fate[], ...wanted: Traits['counts'][]): number =>
+export const countedAs = (fates: readonly ImportOutcome[], ...wanted: OutcomeTraits['counts'][]): number =>
   fates.filter(fate => wanted.includes(traitsOf(fate).counts)).length
 
-export const writtenOf = (fates: readonly Fate[]): number => countedAs(fates, 'made', 'changed')
+export const writtenOf = (fates: readonly ImportOutcome[]): number => countedAs(fates, 'made', 'changed')
 
-export const writesAny = (fates: readonly Fate[]): boolean =>
+export const writesAny = (fates: readonly ImportOutcome[]): boolean =>
   countedAs(fates, 'made', 'changed', 'marked', 'noted') > 0
 
-export const comesIn = (fate: Fate): boolean => !traitsOf(fate).staysOut
+export const comesIn = (fate: ImportOutcome): boolean => !traitsOf(fate).staysOut

@@ -1,7 +1,7 @@
 import { newId } from '../base/ids'
 import type { Input } from '../contract/service'
 import { partAtMost, type Verdicts } from './contract'
-import type { Entries } from './entries'
+import type { ImportEntries } from './entries'
 import { countedAs } from './fates'
 
 export interface Bringing {
@@ -16,11 +16,11 @@ export interface Bringing {
 const partSizes = { customers: partAtMost, events: 20, tickets: 300, 'gift-cards': 200, vouchers: 200 }
 
 /** Whether the entry after `n` belongs to the same order. Such entries are written together. */
-export const goesOnAfter = ({ kind, entries }: Entries, n: number): boolean =>
+export const goesOnAfter = ({ kind, entries }: ImportEntries, n: number): boolean =>
   kind === 'tickets' && n + 1 < entries.length && entries[n]?.order.key === entries[n + 1]?.order.key
 
 /** Sends a file's entries to the till. @returns the fates of those that were sent */
-export async function bringInParts(found: Entries, { bring, goesOn, fileName, isTrial }: Bringing) {
+export async function bringInParts(found: ImportEntries, { bring, goesOn, fileName, isTrial }: Bringing) {
   const { kind, entries } = found
   const importId = newId()
   const all = noVerdicts()
@@ -32,11 +32,11 @@ export async function bringInParts(found: Entries, { bring, goesOn, fileName, is
   /** Sends the entries at these positions. @returns false if it was stopped */
   async function send(positions: readonly number[]): Promise<boolean> {
     const isAgain = fates.length > 0
-    const those = { kind, entries: positions.map(n => entries[n]) } as Entries
+    const those = { kind, entries: positions.map(n => entries[n]) } as ImportEntries
     for (let from = 0, until = 0; from < positions.length; from = until) {
       until = from + partSizes[kind]
       while (until < from + partAtMost && goesOnAfter(those, until - 1)) until++
-      const part = { kind, entries: those.entries.slice(from, until) } as Entries
+      const part = { kind, entries: those.entries.slice(from, until) } as ImportEntries
       const answer = await bring({ ...asked, isLast: until >= positions.length, isAgain, part })
       const inFile = (n: number) => positions[from + n] ?? 0
       const placed = <Own extends { n: number }>(item: Own) => ({ ...item, n: inFile(item.n) })

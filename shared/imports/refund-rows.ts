@@ -1,17 +1,17 @@
 import { ticketsMinor } from '../orders/order'
 import { sharesOf } from '../seasons/shares'
-import type { Entry } from './entries'
+import type { ImportEntry } from './entries'
 
 /*
  * What a row with a minus means for the tickets of its sale. The reader applies this within a file, and the venue across
  * files.
  */
 
-type Sold = Entry<'tickets'>
-type Priced = { priceMinor: number }
+type RefundableSale = ImportEntry<'tickets'>
+type PricedItem = { priceMinor: number }
 
 /** A row that names neither a seat nor a number takes back as many of the last tickets as its sum pays for. */
-export function countedBySum({ tickets, isUncounted }: Sold, sold: readonly Priced[]): Sold['tickets'] {
+export function countedBySum({ tickets, isUncounted }: RefundableSale, sold: readonly PricedItem[]): RefundableSale['tickets'] {
   const [ticket, further] = tickets
   if (!ticket || further || !isUncounted || ticket.slot !== undefined) return tickets
   const from = sold.findLastIndex((_, n) => ticketsMinor(sold.slice(n)) === ticket.priceMinor)
@@ -24,21 +24,21 @@ export function countedBySum({ tickets, isUncounted }: Sold, sold: readonly Pric
   ]
 }
 
-export const namesTickets = ({ tickets }: Sold): boolean =>
+export const namesTickets = ({ tickets }: RefundableSale): boolean =>
   tickets.some(({ code, slot }) => (code ?? slot) !== undefined)
 
 /** A row without a sum gives back their price. */
-export const refundsPrice = ({ tickets }: Sold, gone: readonly Priced[]): boolean =>
+export const refundsPrice = ({ tickets }: RefundableSale, gone: readonly PricedItem[]): boolean =>
   [0, ticketsMinor(gone)].includes(ticketsMinor(tickets))
 
 /** Whether a row with another sum still means these tickets. Without a number of tickets, a small sum may only lower a price. */
-export function refundsOtherSum(entry: Sold, gone: readonly Priced[]): boolean {
+export function refundsOtherSum(entry: RefundableSale, gone: readonly PricedItem[]): boolean {
   const share = ticketsMinor(entry.tickets) / ticketsMinor(gone)
   return !entry.isUncounted || (namesTickets(entry) && share > 0.5 && share < 1.5)
 }
 
 /** What is left of a sale costs its sum less the refund. */
-export const pricesLeft = (entry: Sold, gone: readonly Priced[], left: readonly Priced[]): number[] =>
+export const pricesLeft = (entry: RefundableSale, gone: readonly PricedItem[], left: readonly PricedItem[]): number[] =>
   refundsPrice(entry, gone) || left.length === 0
     ? left.map(ticket => ticket.priceMinor)
     : sharesOf(

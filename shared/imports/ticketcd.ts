@@ -31,7 +31,7 @@ const shopTrial = z.looseObject({
   events: z.array(z.looseObject({ name: z.string(), start: instant })),
   questions: z.array(z.looseObject({ id: shopQuestion, line: z.number(), key: z.string() })),
 })
-export type ShopTrial = z.infer<typeof shopTrial>
+export type ShopImportPreview = z.infer<typeof shopTrial>
 
 /** An import of TickETCD's data, by the page or by the command. */
 export const shopRecord = z.looseObject({

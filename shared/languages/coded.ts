@@ -1,13 +1,13 @@
 import type { Coded, Message } from '../base/message'
 import { messages } from './en/messages'
-import { isCoded, textOf, type Words } from './wording'
+import { isCoded, textOf, type TextTemplate } from './wording'
 
 /** Where the catalogue takes a text, the core may give another message. */
-type Given<Data> = { [At in keyof Data]: string extends Data[At] ? Message : Data[At] }
+type MessageArguments<Data> = { [At in keyof Data]: string extends Data[At] ? Message : Data[At] }
 
 type Makers<Group> = {
   [Name in keyof Group]: Group[Name] extends (...data: infer Data) => string
-    ? (...data: Given<Data>) => Coded
+    ? (...data: MessageArguments<Data>) => Coded
     : () => Coded
 }
 
@@ -20,7 +20,7 @@ const plain = (value: unknown) => (isCoded(value) ? value.english : value)
 export const allInEnglish = (data: object): object =>
   Object.fromEntries(Object.entries(data).map(([field, value]) => [field, plain(value)]))
 
-const makersOf = (group: string, all: Record<string, Words>) =>
+const makersOf = (group: string, all: Record<string, TextTemplate>) =>
   Object.fromEntries(
     Object.entries(all).map(([name, words]) => [
       name,

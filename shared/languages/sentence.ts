@@ -8,6 +8,6 @@ export interface Sentence {
 }
 
 /** A sentence for each of these refusals. */
-export type Sentences<Refusals> = {
+export type RefusalTexts<Refusals> = {
   [C in keyof Refusals & RefusalCode]: (data: Worded<RefusalData<C>>) => Sentence
 }

@@ -1,16 +1,16 @@
 import type { Coded, Message } from '../base/message'
 
 /** A text, or a function that makes one from data. */
-export type Words = string | ((...data: never[]) => string)
+export type TextTemplate = string | ((...data: never[]) => string)
 
 export const isCoded = (value: unknown): value is Coded => typeof Object(value).english === 'string'
 
-export const textOf = (words: Words, data: readonly unknown[]): string =>
+export const textOf = (words: TextTemplate, data: readonly unknown[]): string =>
   typeof words === 'string' ? words : words(...(data as never[]))
 
 /** A message in the language of `catalogue`; in English if there is none, or if it lacks the code. */
 export function wordedIn(
-  catalogue: { messages?: Record<string, Record<string, Words>> } | undefined,
+  catalogue: { messages?: Record<string, Record<string, TextTemplate>> } | undefined,
   message: Message,
 ): string {
   if (typeof message === 'string') return message

@@ -79,7 +79,7 @@ export const letterBlock = z.union([
   z.object({ link: z.string(), label: z.string() }),
   z.object({ head: z.array(z.string()), rows: z.array(z.array(z.string())) }),
 ])
-export type LetterBlock = z.infer<typeof letterBlock>
+export type EmailBlock = z.infer<typeof letterBlock>
 
 /** A server for sending (SMTP) or a mailbox (IMAP). `none` is for a server on the same computer or network. */
 export const mailHost = z.object({

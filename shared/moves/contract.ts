@@ -93,7 +93,7 @@ const movedGuests = z.looseObject({
     }),
   ),
 })
-export type MovedGuests = z.infer<typeof movedGuests>
+export type MovedCustomers = z.infer<typeof movedGuests>
 
 const notFound = refusing('NOT_FOUND')
 

@@ -14,10 +14,10 @@ export interface Reseating {
 }
 
 const wordsOnTicket = ['areaName', 'placeLabel', 'seatKind', 'door', 'viewNote'] as const
-type Words = Pick<TicketLine, (typeof wordsOnTicket)[number]>
+type PrintedTicketFields = Pick<TicketLine, (typeof wordsOnTicket)[number]>
 
 /** Whether two tickets say the same about their place. */
-export const saySame = (a: Words, b: Words): boolean => wordsOnTicket.every(word => a[word] === b[word])
+export const saySame = (a: PrintedTicketFields, b: PrintedTicketFields): boolean => wordsOnTicket.every(word => a[word] === b[word])
 
 /** The order with some of its tickets on other seats. What was paid for each ticket stays. */
 export function withSeatsMoved(order: Order, operationId: string, changes: readonly Reseating[]): Order {
@@ -48,8 +48,8 @@ export function withSeatsMoved(order: Order, operationId: string, changes: reado
   return { ...order, lines, moves, ...(exchanges && { exchanges }) }
 }
 
-type Seat = Pick<Place, 'areaId' | 'slot'>
-const isSameSeat = (a: Seat, b: Seat) => a.slot === b.slot && a.areaId === b.areaId
+type TicketSeat = Pick<Place, 'areaId' | 'slot'>
+const isSameSeat = (a: TicketSeat, b: TicketSeat) => a.slot === b.slot && a.areaId === b.areaId
 
 const placeOf = ({ eventId, areaId, slot }: Place): Place => ({ eventId, areaId, slot })
 
@@ -88,7 +88,7 @@ export function seatOnPaper(order: Pick<Order, 'moves'>, line: TicketLine): Name
 }
 
 /** What a scanned ticket of an order is worth now. `was`: the seat that it shows, if the guest was moved since. */
-export type ScannedPaper =
+export type ScannedTicket =
   | { is: 'valid' | 'replaced'; line: TicketLine; was: NamedPlace | undefined }
   | { is: 'given-up' }
 
@@ -97,7 +97,7 @@ export function scannedPaper(
   order: Order,
   { place, issue }: { place: Place; issue: number },
   lines: readonly TicketLine[] = keptLines(order),
-): ScannedPaper {
+): ScannedTicket {
   const found = lines.flatMap(line => {
     if (line.eventId !== place.eventId) return []
     const onPaper = seatOnPaper(order, line)

@@ -1,7 +1,7 @@
 import { distance, type Point } from '../halls/seating-blocks'
-import { groupsOf, type Party, stretchesOf } from './parties'
+import { groupsOf, type SeatedParty, stretchesOf } from './parties'
 import { type EventSeat, isWheelchair, type Slot } from './seating'
-import { leastDistance, middleOf, type Stretch } from './stretches'
+import { leastDistance, middleOf, type SeatStretch } from './stretches'
 
 /** New seats for a party, one for each of its seats and in their order. A guest who stays keeps their own. */
 export interface Proposal {
@@ -14,10 +14,10 @@ export interface Proposal {
   cost: number
 }
 
-export interface Search {
-  party: Party
+export interface NearestSeatSearch {
+  party: SeatedParty
   /** The stretches of the venue, the nearest to the party first. */
-  stretches: readonly Stretch[]
+  stretches: readonly SeatStretch[]
   isFree(seat: EventSeat): boolean
   equalOnly: boolean
 }
@@ -41,7 +41,7 @@ const mayJoin = ({ areaId, seat }: EventSeat, others: readonly EventSeat[]) =>
   seat.kind !== 'companion' || others.some(one => one.areaId === areaId && one.slot === seat.companionOf)
 
 /** Judges new seats for a party. */
-export function proposalOf(party: Party, seats: readonly EventSeat[]): Proposal {
+export function proposalOf(party: SeatedParty, seats: readonly EventSeat[]): Proposal {
   const isKept = (seat: EventSeat) => party.staying.includes(seat)
   const leaving = party.staying.filter(seat => !seats.includes(seat)).length
   return {
@@ -53,7 +53,7 @@ export function proposalOf(party: Party, seats: readonly EventSeat[]): Proposal 
 }
 
 /** The nearest seats side by side. They may include seats that the party has already. */
-export function nearestRow({ party, stretches, isFree, equalOnly }: Search): Proposal | undefined {
+export function nearestRow({ party, stretches, isFree, equalOnly }: NearestSeatSearch): Proposal | undefined {
   const size = party.seats.length
   const from = middleOf(party.seats)
   const own = new Set(party.staying)
@@ -76,7 +76,7 @@ export function nearestRow({ party, stretches, isFree, equalOnly }: Search): Pro
 }
 
 /** Gives each guest one seat of `row`; undefined if somebody finds none that suits them. */
-function sharedOut(party: Party, row: readonly EventSeat[], equalOnly: boolean): EventSeat[] | undefined {
+function sharedOut(party: SeatedParty, row: readonly EventSeat[], equalOnly: boolean): EventSeat[] | undefined {
   if (!row.every(seat => mayJoin(seat, row))) return undefined
   const open = row.filter(seat => !party.staying.includes(seat))
   const seats = party.seats.map(old => row.find(seat => isSame(seat, old)))
@@ -93,7 +93,7 @@ function sharedOut(party: Party, row: readonly EventSeat[], equalOnly: boolean):
 }
 
 /** Those who can stay do. The others get the free seats nearest to them, wherever those are. */
-export function nearestSeats(search: Search): Proposal | undefined {
+export function nearestSeats(search: NearestSeatSearch): Proposal | undefined {
   const { party, isFree, equalOnly } = search
   const seats = party.seats.map(old => party.staying.find(seat => isSame(seat, old)))
   const given = [...party.staying]
@@ -121,9 +121,9 @@ export function nearestSeats(search: Search): Proposal | undefined {
   )
 }
 
-type Test = (seat: EventSeat) => boolean
+type SeatPredicate = (seat: EventSeat) => boolean
 
-function nearestTo(point: Point, stretches: Set<Stretch>, isOpen: Test, fits: Test) {
+function nearestTo(point: Point, stretches: Set<SeatStretch>, isOpen: SeatPredicate, fits: SeatPredicate) {
   let best: { seat: EventSeat; away: number } | undefined
   for (const stretch of stretches) {
     if (best && leastDistance(stretch, point) >= best.away) continue

@@ -27,9 +27,9 @@ export const obstacle = z.looseObject({
   count: z.number(),
   names: z.array(z.string()),
 })
-export type Obstacle = z.infer<typeof obstacle>
+export type MoveObstacle = z.infer<typeof obstacle>
 
-export const obstacleOf = (kind: Obstacle['kind'], count = 0, names: Iterable<string> = []): Obstacle => ({
+export const obstacleOf = (kind: MoveObstacle['kind'], count = 0, names: Iterable<string> = []): MoveObstacle => ({
   kind,
   count,
   names: [...new Set(names)],

@@ -2,7 +2,7 @@ import { distance } from '../halls/seating-blocks'
 import { type EventSeat, isWheelchair, slotKey } from './seating'
 
 /** Guests of one order who sit together, and of whom at least one loses their seat. */
-export interface Party {
+export interface SeatedParty {
   /** Changes when the party's seats do. */
   partyId: string
   orderId: string
@@ -47,9 +47,9 @@ export const stretchesOf = (seats: readonly EventSeat[]): number =>
  * @param kept gives the seat on the new plan if its guest can keep it
  */
 export function partiesOf(
-  order: Pick<Party, 'orderId' | 'seats' | 'had'>,
+  order: Pick<SeatedParty, 'orderId' | 'seats' | 'had'>,
   kept: (seat: EventSeat) => EventSeat | undefined,
-): Party[] {
+): SeatedParty[] {
   if (order.seats.every(kept)) return []
   return groupsOf(order.seats).flatMap(seats => {
     const staying = seats.flatMap(seat => kept(seat) ?? [])
@@ -59,8 +59,8 @@ export function partiesOf(
 }
 
 /** Those who are hardest to seat come first: wheelchair users, parties with a seat to stay beside, large parties. */
-export function inSeatingOrder(parties: readonly Party[]): Party[] {
-  const urgency = ({ seats, staying }: Party) =>
+export function inSeatingOrder(parties: readonly SeatedParty[]): SeatedParty[] {
+  const urgency = ({ seats, staying }: SeatedParty) =>
     2 * Number(seats.some(isWheelchair)) + Math.sign(staying.length)
   return parties.toSorted(
     (a, b) => urgency(b) - urgency(a) || b.seats.length - a.seats.length || (a.partyId < b.partyId ? -1 : 1),

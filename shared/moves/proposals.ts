@@ -1,23 +1,23 @@
-import { nearestRow, nearestSeats, type Proposal, proposalOf, type Search } from './nearest'
-import { inSeatingOrder, type Party, stretchesOf } from './parties'
-import { type EventSeat, isWheelchair, type Seating, type Slot, slotKey } from './seating'
-import { leastDistance, middleOf, type Stretch, stretchesIn } from './stretches'
+import { nearestRow, nearestSeats, type Proposal, proposalOf, type NearestSeatSearch } from './nearest'
+import { inSeatingOrder, type SeatedParty, stretchesOf } from './parties'
+import { type EventSeat, isWheelchair, type EventSeating, type Slot, slotKey } from './seating'
+import { leastDistance, middleOf, type SeatStretch, stretchesIn } from './stretches'
 
 /** How many proposals a party gets. */
 const proposalsAtMost = 3
 
 /** The new plan, and which of its seats nobody has. */
-export interface Room {
-  seating: Seating
+export interface MoveDestination {
+  seating: EventSeating
   isFree(seat: EventSeat): boolean
 }
 
 /** The seats that a manager has chosen, by `partyId`. */
-export type Choices = ReadonlyMap<string, readonly Slot[]>
+export type ChosenSlots = ReadonlyMap<string, readonly Slot[]>
 
 /** A party's proposals, the best first. Without `chosen`, the venue has no seats left for the party. */
 export interface Proposals {
-  party: Party
+  party: SeatedParty
   proposals: Proposal[]
   chosen: Proposal | undefined
 }
@@ -30,7 +30,7 @@ const byMerit = (a: Proposal, b: Proposal) => rankOf(a) - rankOf(b) || a.cost - 
  * Proposes new seats for every party. The chosen proposals never overlap, and each other proposal is free as long as
  * all other parties keep their choice. A choice of the manager stands while its seats are free.
  */
-export function proposalsFor(parties: readonly Party[], room: Room, choices: Choices): Proposals[] {
+export function proposalsFor(parties: readonly SeatedParty[], room: MoveDestination, choices: ChosenSlots): Proposals[] {
   if (parties.length === 0) return []
   const stretches = stretchesIn(room.seating)
   const seatAll = (nobodyLeaves: boolean) => {
@@ -49,28 +49,28 @@ export function proposalsFor(parties: readonly Party[], room: Room, choices: Cho
 }
 
 /** The manager's choice for each party; undefined if one is missing, or its seats are not free. */
-export function confirmed(parties: readonly Party[], room: Room, choices: Choices) {
+export function confirmed(parties: readonly SeatedParty[], room: MoveDestination, choices: ChosenSlots) {
   const usher = createUsher(room, [], false)
   for (const party of parties) usher.confirm(party, choices.get(party.partyId))
   return usher.chosen.size === parties.length ? usher.chosen : undefined
 }
 
 /** Gives seats to one party after another, and remembers which are given. */
-function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: boolean) {
-  const chosen = new Map<Party, Proposal>()
-  const givenTo = new Map<EventSeat, Party>()
-  const sorted = new Map<Party, readonly Stretch[]>()
+function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], nobodyLeaves: boolean) {
+  const chosen = new Map<SeatedParty, Proposal>()
+  const givenTo = new Map<EventSeat, SeatedParty>()
+  const sorted = new Map<SeatedParty, readonly SeatStretch[]>()
   const spotOf = (seat: EventSeat) => [seat, ...seat.sameSpot.flatMap(one => room.seating.at(one) ?? [])]
 
-  const isFreeFor = (party: Party) => (seat: EventSeat) =>
+  const isFreeFor = (party: SeatedParty) => (seat: EventSeat) =>
     (givenTo.get(seat) ?? party) === party && room.isFree(seat) && !party.had.has(slotKey(seat))
 
-  function give(party: Party, proposal: Proposal): void {
+  function give(party: SeatedParty, proposal: Proposal): void {
     chosen.set(party, proposal)
     for (const seat of proposal.seats.flatMap(spotOf)) givenTo.set(seat, party)
   }
 
-  function nearestFirst(party: Party): readonly Stretch[] {
+  function nearestFirst(party: SeatedParty): readonly SeatStretch[] {
     const known = sorted.get(party)
     if (known) return known
     const from = middleOf(party.seats)
@@ -80,7 +80,7 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
     return own
   }
 
-  function best(search: Search): Proposal | undefined {
+  function best(search: NearestSeatSearch): Proposal | undefined {
     const { party, equalOnly } = search
     const row = nobodyLeaves && party.staying.length > 0 ? undefined : nearestRow(search)
     // Only a party that sat in several rows can do better than in one.
@@ -91,7 +91,7 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
   return {
     chosen,
 
-    confirm(party: Party, slots: readonly Slot[] = []): void {
+    confirm(party: SeatedParty, slots: readonly Slot[] = []): void {
       const isFree = isFreeFor(party)
       const seats = party.seats.flatMap((old, n) => {
         const seat = slots[n] && room.seating.at(slots[n])
@@ -104,7 +104,7 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
       if (distinct.size === party.seats.length && !overlap) give(party, proposalOf(party, seats))
     },
 
-    seat(party: Party, worstRank: number): void {
+    seat(party: SeatedParty, worstRank: number): void {
       if (chosen.has(party)) return
       const equalOnly = worstRank < 2
       const proposal = best({ party, stretches: nearestFirst(party), isFree: isFreeFor(party), equalOnly })
@@ -112,7 +112,7 @@ function createUsher(room: Room, stretches: readonly Stretch[], nobodyLeaves: bo
     },
 
     /** The party's choice and the best others, no two with a new seat in common. */
-    offer(party: Party): Proposal[] {
+    offer(party: SeatedParty): Proposal[] {
       const choice = chosen.get(party)
       if (!choice) return []
       const proposals = [choice]

@@ -31,13 +31,13 @@ export interface EventSeat extends Slot {
 }
 
 /** All seats of a performance on one plan. */
-export interface Seating {
+export interface EventSeating {
   areas: readonly SeatedArea[]
   at(place: Slot): EventSeat | undefined
   seats(): Iterable<EventSeat>
 }
 
-export function seatingOf(areas: readonly SeatedArea[]): Seating {
+export function seatingOf(areas: readonly SeatedArea[]): EventSeating {
   const byArea = new Map(areas.map(area => [area.areaId, seatsBySlot(area)]))
   return {
     areas,

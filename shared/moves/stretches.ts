@@ -1,8 +1,8 @@
 import { blocksOf, distance, type Point } from '../halls/seating-blocks'
-import type { EventSeat, Seating } from './seating'
+import type { EventSeat, EventSeating } from './seating'
 
 /** Seats side by side, and a circle around them that lets a search skip them. */
-export interface Stretch {
+export interface SeatStretch {
   seats: readonly EventSeat[]
   middle: Point
   radius: number
@@ -18,11 +18,11 @@ export function middleOf(seats: readonly EventSeat[]): Point {
 }
 
 /** No seat of the stretch is nearer to `point` than this. */
-export const leastDistance = ({ middle, radius }: Stretch, point: Point): number =>
+export const leastDistance = ({ middle, radius }: SeatStretch, point: Point): number =>
   distance(middle, point) - radius
 
 /** The stretches of a venue. Where a wheelchair place can replace seats, there is one for either arrangement. */
-export function stretchesIn(seating: Seating): Stretch[] {
+export function stretchesIn(seating: EventSeating): SeatStretch[] {
   return seating.areas.flatMap(({ areaId, section }) => {
     const spares = section.rows.flatMap(row => row.seats.filter(seat => seat.insteadOf))
     const withSpares = blocksOf(section, undefined, spares).filter(block =>

@@ -47,14 +47,14 @@ export const news = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('shift-open'), drawer: z.number().int(), day: businessDay }),
   z.looseObject({ is: z.literal('backup-old'), takenAt: instant.optional() }),
 ])
-export type News = z.infer<typeof news>
-export type NewsOf<Is extends News['is']> = Extract<News, { is: Is }>
+export type NotificationContent = z.infer<typeof news>
+export type NewsOf<Is extends NotificationContent['is']> = Extract<NotificationContent, { is: Is }>
 
 const guestKinds = ['soon', 'rescheduled', 'reseated', 'cancelled', 'circular'] as const
 
 /** News for all who have tickets for an event. */
-export type GuestNews = NewsOf<(typeof guestKinds)[number]>
-export const isForGuests = (told: News): told is GuestNews => guestKinds.some(is => is === told.is)
+export type CustomerNotification = NewsOf<(typeof guestKinds)[number]>
+export const isForGuests = (told: NotificationContent): told is CustomerNotification => guestKinds.some(is => is === told.is)
 
 /** The kinds of email that are not about an order. Their reader can stop each kind. */
 export const mailing = z.enum(['subscriptions', 'staff', 'sales'])

@@ -1,17 +1,17 @@
 import type { Order, TicketLine } from './order'
 
-type Line = Pick<TicketLine, 'priceMinor' | 'charges'>
+type FeeTicketLine = Pick<TicketLine, 'priceMinor' | 'charges'>
 type Fees = Order['fees']
 
 /** One ticket's fees, in minor units; 0 for a free ticket. */
-export function feeOn({ priceMinor, charges }: Line, fees: Fees): number {
+export function feeOn({ priceMinor, charges }: FeeTicketLine, fees: Fees): number {
   if (priceMinor === 0) return 0
   if (charges) return charges.fee?.perTicketMinor ?? 0
   return fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
 }
 
 /** An order's fees for its current lines. The venue's fee stays even at zero, for the tickets of a later exchange. */
-export function feesOf({ lines, fees }: { lines: readonly Line[]; fees: Fees }): Fees {
+export function feesOf({ lines, fees }: { lines: readonly FeeTicketLine[]; fees: Fees }): Fees {
   const paying = lines.filter(({ priceMinor }) => priceMinor > 0)
   const count = paying.filter(({ charges }) => !charges).length
   const ofVenue = fees

@@ -2,10 +2,10 @@ import { feeOn, feesOf } from './fees'
 import type { GoodsLine, Order, Payment, Place, TicketLine } from './order'
 import { stateOf } from './order-states'
 
-type PlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
+type OrderPlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
 
 /** Whether both are the same place of the same event. */
-export function isSamePlace(a: PlaceId, b: PlaceId): boolean {
+export function isSamePlace(a: OrderPlaceId, b: OrderPlaceId): boolean {
   return a.slot === b.slot && a.areaId === b.areaId && a.eventId === b.eventId
 }
 
@@ -58,7 +58,7 @@ export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 're
 }
 
 /** Tickets with their prices, and the discounts on them. */
-export interface Priced {
+export interface PricedOrder {
   lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor' | 'offMinor' | 'charges'>[]
   discounts: Order['discounts']
 }
@@ -68,7 +68,7 @@ export const goodsMinor = (goods: readonly Pick<GoodsLine, 'priceMinor'>[] = [])
   goods.reduce((total, { priceMinor }) => total + priceMinor, 0)
 
 /** What the lines cost, less discounts, with fees and goods: what an order owes before anything is paid. */
-export function owedMinor({ lines, discounts, fees, goods }: Priced & Pick<Order, 'fees' | 'goods'>): number {
+export function owedMinor({ lines, discounts, fees, goods }: PricedOrder & Pick<Order, 'fees' | 'goods'>): number {
   const ticketsMinor = lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
   return ticketsMinor - sumMinor(discounts) + sumMinor(fees) + goodsMinor(goods)
 }
@@ -99,7 +99,7 @@ export function spreadMinor(sumMinor: number, weights: readonly number[]): numbe
  * Lines in a basket, or sold or exchanged by an earlier release, lack it: then a discount is split in proportion to the
  * most it can take off each line.
  */
-function sharesMinor({ lines, discounts }: Priced): number[][] {
+function sharesMinor({ lines, discounts }: PricedOrder): number[][] {
   const said = discounts.map((_, n) => lines.map(({ offMinor }) => offMinor?.[n] ?? 0))
   if (said.every((shares, n) => shares.reduce((sum, share) => sum + share, 0) === discounts[n]?.amountMinor))
     return said
@@ -121,7 +121,7 @@ function sharesMinor({ lines, discounts }: Priced): number[][] {
 }
 
 /** The lines with `offMinor` filled in, so that each ticket keeps its discount whatever happens to the others. */
-export function withShares<Line extends Priced['lines'][number]>(
+export function withShares<Line extends PricedOrder['lines'][number]>(
   lines: readonly Line[],
   discounts: Order['discounts'],
 ): Line[] {
@@ -132,7 +132,7 @@ export function withShares<Line extends Priced['lines'][number]>(
 }
 
 /** What each line cost after its share of the order's discounts, in the order of the lines; the sum is exact. */
-export function paidPricesMinor(priced: Priced): number[] {
+export function paidPricesMinor(priced: PricedOrder): number[] {
   const shares = sharesMinor(priced)
   return priced.lines.map(({ priceMinor }, n) =>
     shares.reduce((paid, ofDiscount) => paid - (ofDiscount[n] ?? 0), priceMinor),
@@ -152,7 +152,7 @@ export function taxesOf({
   discounts,
   fees,
   taxes,
-}: Priced & Pick<Order, 'fees' | 'taxes'>): Order['taxes'] {
+}: PricedOrder & Pick<Order, 'fees' | 'taxes'>): Order['taxes'] {
   const byPrice = {
     lines: lines.map(({ eventId, priceMinor }) => ({ eventId, priceMinor })),
     discounts: discounts.map(discount => ({ ...discount, setPriceMinor: 0 })),
@@ -169,12 +169,12 @@ export function taxesOf({
 }
 
 /** An order's total and its components. */
-type Bill<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' | 'totalMinor'> & {
+type OrderBill<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' | 'totalMinor'> & {
   lines: Line[]
 }
 
 /** Removes lines from an unpaid order. Their discount goes with them, and does not move to the other lines. */
-export function withoutLines(order: Order, gone: readonly TicketLine[]): Bill & { discountMinor: number } {
+export function withoutLines(order: Order, gone: readonly TicketLine[]): OrderBill & { discountMinor: number } {
   const lines = linesBut(order, gone)
   const discounts = discountsLessened(order, gone)
   const discountMinor = sumMinor(order.discounts) - sumMinor(discounts)
@@ -185,11 +185,11 @@ export function withoutLines(order: Order, gone: readonly TicketLine[]): Bill & 
  * Replaces some tickets of an order. The old tickets' discount moves to the new ones, up to their price, so that the
  * remaining tickets can never be refunded for more than was paid for them.
  */
-export function withLinesInstead<Line extends Priced['lines'][number]>(
+export function withLinesInstead<Line extends PricedOrder['lines'][number]>(
   order: Order,
   gone: readonly TicketLine[],
   instead: readonly Line[],
-): Bill<TicketLine | Line> {
+): OrderBill<TicketLine | Line> {
   const kept = linesBut(order, gone)
   const lessened = discountsLessened(order, gone)
   const moved = order.discounts.map((discount, n) => ({
@@ -219,11 +219,11 @@ function discountsLessened(order: Order, gone: readonly TicketLine[]): Order['di
   })
 }
 
-function billOf<Line extends Priced['lines'][number]>(
+function billOf<Line extends PricedOrder['lines'][number]>(
   order: Order,
   lines: Line[],
   discounts: Order['discounts'],
-): Bill<Line> {
+): OrderBill<Line> {
   const fees = feesOf({ lines, fees: order.fees })
   const taxes = taxesOf({ lines, discounts, fees, taxes: order.taxes })
   return {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-interface OrderState {
+interface OrderStateTraits {
   /** The state of the order's claims; `none` where its places are free again. */
   keepsPlacesAs: 'reservation' | 'sale' | 'none'
   /** The customer has yet to pay its total. */
@@ -18,12 +18,12 @@ export const orderStates = {
   void: { keepsPlacesAs: 'none', owes: false, isRevenue: true },
   /** A state of a later release. This release shows such an order, and never changes it. */
   other: { keepsPlacesAs: 'reservation', owes: false, isRevenue: true },
-} as const satisfies Record<string, OrderState>
+} as const satisfies Record<string, OrderStateTraits>
 
 export type OrderStateName = keyof typeof orderStates
 export const orderState = z.enum(Object.keys(orderStates) as OrderStateName[])
 
-export const stateOf = ({ status }: { status: OrderStateName }): OrderState => orderStates[status]
+export const stateOf = ({ status }: { status: OrderStateName }): OrderStateTraits => orderStates[status]
 
 /** Whether the tickets of an order are good at the door, and so may be printed. */
 export const hasValidTickets = (order: { status: OrderStateName }): boolean =>

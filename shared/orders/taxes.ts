@@ -1,10 +1,10 @@
 import { feeOn } from './fees'
 import type { Order, TicketLine } from './order'
-import { goodsMinor, type Priced, paidPricesMinor, taxIn } from './order-rules'
+import { goodsMinor, type PricedOrder, paidPricesMinor, taxIn } from './order-rules'
 
 /** A tax, and the sum that includes it. */
 type IncludedTax = Order['taxes'][number] & { grossMinor: number }
-type Taxed = Priced & Pick<Order, 'taxes' | 'totalMinor' | 'goods'>
+type Taxed = PricedOrder & Pick<Order, 'taxes' | 'totalMinor' | 'goods'>
 
 /** The tax in a ticket's price and fee. */
 export const taxOn = ({ charges }: Pick<TicketLine, 'charges'>, { taxes }: Pick<Order, 'taxes'>) =>

@@ -3,14 +3,14 @@ import { type Order, type Payment, type Place, type Refund, ticketsMinor } from 
 import { isSamePlace, keptLines } from './order-rules'
 
 /** How money goes back. A gift card is credited. */
-type WayBack =
+type RefundDestination =
   | { method: 'cash' }
   | { method: 'card' }
   | { method: 'transfer' }
   | { method: 'gift'; code: string }
 
 /** How money goes back the way it came. */
-export function wayBack({ method, reference }: Payment | Refund): WayBack {
+export function wayBack({ method, reference }: Payment | Refund): RefundDestination {
   if (method === 'gift') return { method, code: reference ?? '' }
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
@@ -18,14 +18,14 @@ export function wayBack({ method, reference }: Payment | Refund): WayBack {
 /** The method whose payment a refund gives back, whichever way its money left in the end. */
 const owedBy = ({ dueBy, method, cameBefore }: Refund) => (cameBefore ? 'before' : (dueBy ?? method))
 
-interface Part<To = WayBack> {
+interface RefundShare<To = RefundDestination> {
   to: To
   amountMinor: number
   cameBefore?: true
 }
 
 /** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
-export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number): Part[] {
+export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number): RefundShare[] {
   const returned = new Map<string, number>()
   const wayOf = (method: string, reference: string | undefined) =>
     method === 'gift' ? `gift ${reference}` : method
@@ -34,8 +34,8 @@ export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: n
     returned.set(way, (returned.get(way) ?? 0) + refund.amountMinor)
   }
   let leftMinor = dueMinor
-  const parts: Part[] = []
-  const take = (to: WayBack, atMostMinor: number, cameBefore = false) => {
+  const parts: RefundShare[] = []
+  const take = (to: RefundDestination, atMostMinor: number, cameBefore = false) => {
     const amountMinor = Math.min(leftMinor, atMostMinor)
     leftMinor -= amountMinor
     if (amountMinor > 0) parts.push({ to, amountMinor, ...(cameBefore && { cameBefore }) })
@@ -86,7 +86,7 @@ export function throughAgency(
   order: Order,
   dueMinor: number,
   lines: readonly Place[],
-): Part<WayBack | { method: 'agency' }>[] {
+): RefundShare<RefundDestination | { method: 'agency' }>[] {
   const isPart = lines.length > 0 && lines.length < keptLines(order).length
   const atMostMinor = Math.min(freeAtAgencyMinor(order), isPart ? agencyShareMinor(order, lines) : Infinity)
   const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) > 0 ? atMostMinor : dueMinor)

@@ -30,7 +30,7 @@ const packState = z.looseObject({
     })
     .optional(),
 })
-export type PackState = z.infer<typeof packState>
+export type OfflinePackState = z.infer<typeof packState>
 
 /** A blank ticket that was typed in. With `clash`, its place could not be had. `back`: its order was taken back. `void`: it was typed wrongly. */
 const enteredManualTicket = z.looseObject({

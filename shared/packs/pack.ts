@@ -12,9 +12,9 @@ export const packRules = z.strictObject({
   /** Tills that get no seats, such as those in the office and at the door. */
   notWindows: z.array(id).max(200),
 })
-export type PackRules = z.infer<typeof packRules>
+export type OfflinePackRules = z.infer<typeof packRules>
 
-export const usualPackRules: PackRules = { minutesBefore: 90, blanks: 20, prints: false, notWindows: [] }
+export const usualPackRules: OfflinePackRules = { minutesBefore: 90, blanks: 20, prints: false, notWindows: [] }
 
 /** Whether the till is without its cluster. Nobody can sign in then, so its packs open without that. */
 export function isDown(status: TerminalStatus | undefined, topology: Topology | undefined): boolean {

@@ -29,7 +29,7 @@ const drawerPaperName = z.discriminatedUnion('is', [
   z.strictObject({ is: z.enum(['z', 'x', 'provisional']), shift: shiftMark }),
   z.strictObject({ is: z.literal('slip'), day: businessDay, number: z.number().int().min(1) }),
 ])
-export type DrawerPaperName = z.infer<typeof drawerPaperName>
+export type DrawerDocumentName = z.infer<typeof drawerPaperName>
 
 /**
  * A print job of an order: tickets, gift cards, then the receipt. `printed` pieces are certainly out, and up to `sent` may
@@ -51,7 +51,7 @@ const job = z.looseObject({
   /** The job is for this paper instead. `orderId` is then empty, and `number` is the paper's. */
   drawerPaper: drawerPaperName.optional(),
 })
-export type PaperJob = z.infer<typeof job>
+export type PrintJobStatus = z.infer<typeof job>
 
 const printerView = z.looseObject({
   /** `none`: this terminal has no printer; `unknown`: the printer has not been queried since the terminal started. */
@@ -81,7 +81,7 @@ const desk = z.looseObject({
   /** When the cash drawer last stayed shut although it should have opened. Absent once it opens again. */
   drawerShutAt: z.string().optional(),
 })
-export type PaperDesk = z.infer<typeof desk>
+export type PrintStatus = z.infer<typeof desk>
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 const places = z.array(place).min(1).max(2_000)

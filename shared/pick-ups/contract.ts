@@ -12,7 +12,7 @@ const changes = writes('cashier').errors(refusing('NOT_FOUND', 'ORDER_IS', 'EDIT
 
 /** `isPrinting`: this till is printing the envelopes. */
 const pickUpList = z.looseObject({ rows: z.array(pickUp), isPrinting: z.boolean() })
-export type PickUpList = z.infer<typeof pickUpList>
+export type CollectionList = z.infer<typeof pickUpList>
 
 /** Where the cashier finds the tickets. `gone`: somebody has got them before. */
 const source = z.enum(['envelope', 'printer', 'document', 'gone'])

@@ -40,9 +40,9 @@ export const pickUp = z.looseObject({
   answer: callOutcome.optional(),
   collected: deed.optional(),
 })
-export type PickUp = z.infer<typeof pickUp>
+export type Collection = z.infer<typeof pickUp>
 
-type CollectionStatus = Pick<PickUp, 'state'>
+type CollectionStatus = Pick<Collection, 'state'>
 
 export const isToPay = ({ state }: CollectionStatus): boolean => state === 'reserved' || state === 'unpaid'
 export const isToPrint = ({ state }: CollectionStatus): boolean =>
@@ -50,7 +50,7 @@ export const isToPrint = ({ state }: CollectionStatus): boolean =>
 export const isToHandOut = (row: CollectionStatus): boolean => isToPrint(row) || row.state === 'printed'
 export const isAwaited = (row: CollectionStatus): boolean => isToPay(row) || isToHandOut(row)
 
-export const isOverdue = ({ state, reservedUntil = '' }: PickUp, nowMs: number): boolean =>
+export const isOverdue = ({ state, reservedUntil = '' }: Collection, nowMs: number): boolean =>
   state === 'reserved' && Date.parse(reservedUntil) <= nowMs
 
 const quarterMs = 15 * 60_000

@@ -22,7 +22,7 @@ export type Promoter = z.infer<typeof promoter>
 
 /** Tickets sold, how many of them were comps, and the money that was kept. */
 const sales = z.looseObject({ tickets: z.number(), comps: z.number(), keptMinor: z.number() })
-export type Sales = z.infer<typeof sales>
+export type PromoterSales = z.infer<typeof sales>
 
 /** An event with all its sales, those of one business day, and those of the day before. */
 const ownEvent = z.looseObject({

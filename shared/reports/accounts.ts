@@ -26,7 +26,7 @@ export const usualAccounts = {
 }
 
 export type Account = keyof typeof usualAccounts
-export type Accounts = Record<Account, string>
+export type AccountNumbers = Record<Account, string>
 export const accountNames = Object.keys(usualAccounts) as Account[]
 
 /** What the venue owes to its customers. */
@@ -45,5 +45,5 @@ export const chartOfAccounts = z.strictObject({
 export type ChartOfAccounts = z.infer<typeof chartOfAccounts>
 
 /** The venue's accounts: those that it has named, and the usual ones for the others. */
-export const accountsOf = (named: Partial<Accounts> = {}): Accounts =>
-  Object.fromEntries(accountNames.map(name => [name, named[name] ?? usualAccounts[name]])) as Accounts
+export const accountsOf = (named: Partial<AccountNumbers> = {}): AccountNumbers =>
+  Object.fromEntries(accountNames.map(name => [name, named[name] ?? usualAccounts[name]])) as AccountNumbers

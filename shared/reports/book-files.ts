@@ -2,18 +2,18 @@ import { csvFile, csvLines, csvText } from '../base/csv'
 import { amountText } from '../base/money'
 import { bookingsCsv, bookingsOf, rateText } from './bookings'
 import { journalOf, type Keeping } from './journal'
-import { type Posted, postedFiles } from './journal-parts'
+import { type JournalLineBase, postedFiles } from './journal-parts'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
 
 export const layouts = ['journal', 'xero', 'quickbooks', 'simple'] as const
-export type Layout = (typeof layouts)[number]
+export type AccountingFileLayout = (typeof layouts)[number]
 
-type Rows = readonly (readonly ReportValue[])[]
-type Writer = (rows: Rows, keeping: Keeping) => string[]
+type AccountingRows = readonly (readonly ReportValue[])[]
+type AccountingFileWriter = (rows: AccountingRows, keeping: Keeping) => string[]
 
 /** The report whose rows a layout needs. */
-export const reportOf = (layout: Layout) => (layout === 'simple' ? 'bookings' : 'journal')
+export const reportOf = (layout: AccountingFileLayout) => (layout === 'simple' ? 'bookings' : 'journal')
 
 const noTaxNames: Record<string, string> = { GBP: 'No VAT', AUD: 'BAS Excluded', NZD: 'No GST' }
 export const usualNoTaxName = (currency: string): string => noTaxNames[currency] ?? 'Tax Exempt'
@@ -22,13 +22,13 @@ const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
 /** A program's import: commas and points in every language, no byte order mark, and `most` lines with the headings. */
 const forProgram =
-  (most: number, headings: string, cells: (line: Posted, keeping: Keeping) => string[]): Writer =>
+  (most: number, headings: string, cells: (line: JournalLineBase, keeping: Keeping) => string[]): AccountingFileWriter =>
   (rows, keeping) =>
     postedFiles(journalOf(rows, keeping), most - 1, keeping).map(lines =>
       csvLines([headings.split(','), ...lines.map(line => cells(line, keeping))], { decimalMark: '.' }),
     )
 
-const writers: Record<Layout, Writer> = {
+const writers: Record<AccountingFileLayout, AccountingFileWriter> = {
   simple: (rows, { chart, currency, books }) => [
     bookingsCsv(bookingsOf(rows, chart.numbers, books), currency, books),
   ],
@@ -76,8 +76,8 @@ const writers: Record<Layout, Writer> = {
 
 /** The accountant's files: one, unless the layout limits its lines. `stem` begins each name, and has the `period`, or else the days with lines. */
 export function bookFiles(
-  layout: Layout,
-  rows: Rows,
+  layout: AccountingFileLayout,
+  rows: AccountingRows,
   keeping: Keeping,
   period?: Record<'from' | 'until', string>,
 ) {

@@ -1,11 +1,11 @@
 import { csvFile, csvText } from '../base/csv'
 import type { ExportWords } from '../languages'
-import type { Account, Accounts } from './accounts'
+import type { Account, AccountNumbers } from './accounts'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
 
 /** One line for the accountant. The lines of each day add up to zero. */
-interface Booking {
+interface AccountingEntry {
   day: string
   /** The venue's own number or name. */
   account: string
@@ -29,9 +29,9 @@ export function lineTexts(books: ExportWords) {
 /** The rows of the report `bookings`, with the venue's accounts and in the words of one language. */
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
-  accounts: Accounts,
+  accounts: AccountNumbers,
   books: ExportWords,
-): Booking[] {
+): AccountingEntry[] {
   const textOf = lineTexts(books)
   return rows.map(([day, account, basisPoints, amountMinor, what, detail]) => ({
     day: String(day),
@@ -47,7 +47,7 @@ export const rateText = (basisPoints: number | null, { decimalMark }: ExportWord
   basisPoints === null ? '' : String(basisPoints / 100).replace('.', decimalMark)
 
 /** The file for the accountant, in the language of the venue's books. */
-export function bookingsCsv(bookings: readonly Booking[], currency: string, books: ExportWords): string {
+export function bookingsCsv(bookings: readonly AccountingEntry[], currency: string, books: ExportWords): string {
   const { format, exportText } = books
   const { date, account, rate, amount, text } = exportText.bookings.columns
   const lines = bookings.map(booking => [

@@ -2,16 +2,16 @@ import { rateText } from './bookings'
 import { accountIn, type JournalLine, type Keeping } from './journal'
 
 /** A line as an accounting program posts it. The `netMinor` of each journal add up to zero. */
-export type Posted = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
+export type JournalLineBase = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
 
 /** Net lines with their tax on lines of its own, in files of at most `most` lines. No journal spans two files. */
-export function postedFiles(lines: readonly JournalLine[], most: number, keeping: Keeping): Posted[][] {
+export function postedFiles(lines: readonly JournalLine[], most: number, keeping: Keeping): JournalLineBase[][] {
   const journals = new Map<string, JournalLine[]>()
   for (const line of lines) {
     if (!journals.has(line.journal)) journals.set(line.journal, [])
     journals.get(line.journal)?.push(line)
   }
-  const files: Posted[][] = [[]]
+  const files: JournalLineBase[][] = [[]]
   for (const journal of journals.values())
     for (const part of inParts(withTaxApart(journal, keeping), most, keeping)) {
       const last = files.at(-1)
@@ -21,9 +21,9 @@ export function postedFiles(lines: readonly JournalLine[], most: number, keeping
   return files
 }
 
-function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Posted[] {
+function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): JournalLineBase[] {
   const { exportText, format } = keeping.books
-  const taxes = new Map<number | null, Posted>()
+  const taxes = new Map<number | null, JournalLineBase>()
   for (const line of journal)
     taxes.set(line.basisPoints, {
       ...line,
@@ -47,7 +47,7 @@ function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Posted
 }
 
 /** Cuts a journal that no file can hold. Each part is balanced on the account of deposits, where these lines cancel out. */
-function inParts(journal: Posted[], most: number, keeping: Keeping): Posted[][] {
+function inParts(journal: JournalLineBase[], most: number, keeping: Keeping): JournalLineBase[][] {
   const [first] = journal
   if (!first || journal.length <= most) return [journal]
   const size = most - 1

@@ -1,19 +1,19 @@
 import type { SchemaElement } from 'hyparquet-writer'
 import type { ReportColumnKind } from './column'
-import type { ToldReport } from './report-sheet'
+import type { ExportableReport } from './report-sheet'
 import { columnsOf } from './reports'
 import type { ReportValue } from './value'
 
 /** How Parquet stores a column: the suffix of its name, its type, and the conversion of its values. */
-interface Stored {
+interface ParquetColumnType {
   unit?: string
   type: Partial<SchemaElement>
   of(value: string | number): unknown
 }
 
-const text: Stored = { type: { type: 'BYTE_ARRAY', converted_type: 'UTF8' }, of: String }
-const count: Stored = { type: { type: 'INT32' }, of: Number }
-const stored: Record<ReportColumnKind, Stored> = {
+const text: ParquetColumnType = { type: { type: 'BYTE_ARRAY', converted_type: 'UTF8' }, of: String }
+const count: ParquetColumnType = { type: { type: 'INT32' }, of: Number }
+const stored: Record<ReportColumnKind, ParquetColumnType> = {
   text,
   count,
   weekday: count,
@@ -31,7 +31,7 @@ const stored: Record<ReportColumnKind, Stored> = {
  * A report's table as a Parquet file, for programs: ids unchanged, and amounts in minor units, such as `gross_minor`,
  * with a `currency` column. The writer library is loaded on demand.
  */
-export async function parquetOf(report: ToldReport): Promise<ArrayBuffer> {
+export async function parquetOf(report: ExportableReport): Promise<ArrayBuffer> {
   const { parquetWriteBuffer } = await import('hyparquet-writer')
   const { name, rows, currency, when, revision, at } = report
   const columns = columnsOf(name).map(({ key, kind, at }) => ({
@@ -57,4 +57,4 @@ export async function parquetOf(report: ToldReport): Promise<ArrayBuffer> {
   })
 }
 
-const valueIn = (value: ReportValue, { of }: Stored) => (value === null ? null : of(value))
+const valueIn = (value: ReportValue, { of }: ParquetColumnType) => (value === null ? null : of(value))

@@ -2,9 +2,9 @@ import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import writeWorkbook from 'write-excel-file/universal'
 import { catalogues } from '../languages/all'
-import { sheetOf, type ToldReport } from './report-sheet'
+import { sheetOf, type ExportableReport } from './report-sheet'
 
-const told: ToldReport = {
+const told: ExportableReport = {
   name: 'by-event',
   rows: [],
   books: catalogues.en,
@@ -16,7 +16,7 @@ const told: ToldReport = {
 }
 
 /** What a spreadsheet finds in the file: each cell with its value as it is stored, and its format. */
-async function opened(report: ToldReport) {
+async function opened(report: ExportableReport) {
   const file = await writeWorkbook([sheetOf(report)]).toBlob()
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()))
   const xml = (path: string) => strFromU8(parts[path] ?? new Uint8Array())

@@ -15,7 +15,7 @@ import {
 import type { ReportValue } from './value'
 
 /** A report for export, with the context that its reader needs. */
-export interface ToldReport {
+export interface ExportableReport {
   name: ReportName
   rows: readonly (readonly ReportValue[])[]
   isCancelled?(row: readonly ReportValue[]): boolean
@@ -34,7 +34,7 @@ export interface ToldReport {
 /** A table with a cancelled date or production gets a last column that says so. */
 export function withCancelled(
   columns: readonly TableColumn[],
-  { name, rows, isCancelled }: Pick<ToldReport, 'name' | 'rows' | 'isCancelled'>,
+  { name, rows, isCancelled }: Pick<ExportableReport, 'name' | 'rows' | 'isCancelled'>,
 ) {
   if (!isCancelled || !rows.some(isCancelled)) return { columns, rows }
   const status = columnsOf('run-dates').filter(({ key }) => key === 'status')
@@ -61,7 +61,7 @@ const longestName = 48
  * A report as a sheet for `write-excel-file`. Its description goes above the column headings, which stay visible when
  * scrolling. Ids are left out, since the sheet is for people.
  */
-export function sheetOf(told: ToldReport): Sheet<never> {
+export function sheetOf(told: ExportableReport): Sheet<never> {
   const { columns, rows: values } = withCancelled(shownColumnsOf(told.name), told)
   const text = told.books.exportText.tables
   const { sheet, question, about } = text.reports[told.name]
@@ -95,7 +95,7 @@ export function sheetOf(told: ToldReport): Sheet<never> {
 const isText = (kind: ReportColumnKind) => kind === 'text' || kind === 'weekday'
 
 /** Numbers and times are stored with their type, not as text, so that they can be added up and sorted. */
-function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): CellObject | null {
+function cellOf(value: ReportValue, kind: ReportColumnKind, told: ExportableReport): CellObject | null {
   if (value === null) return null
   const text = told.books.exportText.tables
   switch (kind) {
@@ -129,7 +129,7 @@ function cellOf(value: ReportValue, kind: ReportColumnKind, told: ToldReport): C
 const textCell = (value: string): CellObject => ({ value, type: String, format: '@' })
 
 /** `[$€]#,##0.00;-[$€]#,##0.00`: a spreadsheet shows `-€10.00`. */
-function moneyFormat({ currency, books }: ToldReport): string {
+function moneyFormat({ currency, books }: ExportableReport): string {
   const symbol = currencySymbol(currency)
   const digits = currencyDigits(currency)
   const figure = `#,##0${digits > 0 ? `.${'0'.repeat(digits)}` : ''}`
@@ -140,7 +140,7 @@ function moneyFormat({ currency, books }: ToldReport): string {
   return `${amount};-${amount}`
 }
 
-function widthOf({ at, kind }: TableColumn, title: string, rows: ToldReport['rows']): number {
+function widthOf({ at, kind }: TableColumn, title: string, rows: ExportableReport['rows']): number {
   const names = kind === 'text' ? rows.map(row => String(row[at] ?? '').length) : []
   const longest = names.reduce((most, length) => Math.max(most, length), widths[kind])
   return Math.max(title.length + 2, Math.min(longest + 1, longestName))

@@ -49,17 +49,17 @@ export const besideCards = (kept: readonly TicketLine[], added: readonly TicketL
 export const seatName = ({ areaName, placeLabel }: Pick<TicketLine, 'areaName' | 'placeLabel'>): string =>
   `${areaName}\n${placeLabel}`.toLowerCase()
 
-type Seated = Pick<TicketLine, 'areaName' | 'placeLabel' | 'season'>
+type SeasonSeat = Pick<TicketLine, 'areaName' | 'placeLabel' | 'season'>
 
 /** The subscriber's own seat, as one of her dates says. */
-export const ownSeatOn = ({ areaName, placeLabel, season }: Seated) =>
+export const ownSeatOn = ({ areaName, placeLabel, season }: SeasonSeat) =>
   season?.insteadOf ?? { areaName, placeLabel }
 
 /** A ticket for the subscriber's own seat. She gets another one by changing seats on most of her dates. */
 export function usualSeatOf(lines: readonly TicketLine[]): TicketLine | undefined {
-  const ownName = (line: Seated) => seatName(ownSeatOn(line))
-  const times = (line: Seated) => lines.filter(other => ownName(other) === ownName(line)).length
-  const isOdd = (line: Seated) => Number(ownName(line) !== seatName(line))
+  const ownName = (line: SeasonSeat) => seatName(ownSeatOn(line))
+  const times = (line: SeasonSeat) => lines.filter(other => ownName(other) === ownName(line)).length
+  const isOdd = (line: SeasonSeat) => Number(ownName(line) !== seatName(line))
   const [line] = lines.toSorted((one, other) => times(other) - times(one) || isOdd(one) - isOdd(other))
   return line && isOdd(line) ? { ...line, ...ownSeatOn(line), door: undefined, viewNote: undefined } : line
 }

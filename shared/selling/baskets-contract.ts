@@ -41,10 +41,10 @@ const standingBasket = z.looseObject({
   currency: z.string(),
   totalMinor: z.number(),
 })
-export type StandingBasket = z.infer<typeof standingBasket>
+export type BasketSummary = z.infer<typeof standingBasket>
 
 const standing = z.looseObject({ baskets: z.array(standingBasket) })
-export type StandingBaskets = z.infer<typeof standing>
+export type BasketSummaries = z.infer<typeof standing>
 
 /** A moved basket gets a new id, which the page generates. Resending the same id retries the same relocation. */
 const moved = z.strictObject({ basketId: id, newBasketId: id })

@@ -4,21 +4,21 @@ import type { Place } from '../orders/order'
 import {
   aloneBeside,
   aloneCost,
-  type FreeBlock,
+  type AvailableBlock,
   freeBlocks,
   middleOf,
   type SeatedPart,
-  type Span,
+  type SeatSpan,
   seatsOf,
   take,
 } from './free-seats'
 import { splitSeats } from './split-group'
 
-type Seat = Pick<Place, 'areaId' | 'slot'>
+type SeatRef = Pick<Place, 'areaId' | 'slot'>
 
 /** Seats for those who join a party that has seats already. */
-export interface Beside {
-  seats: readonly (Seat & { zone: string })[]
+export interface AdjacentSeats {
+  seats: readonly (SeatRef & { zone: string })[]
   /** How many of them are side by side with the party; the others are as near as can be. */
   beside: number
 }
@@ -31,9 +31,9 @@ export interface Beside {
  */
 export function besideOf(
   parts: readonly SeatedPart[],
-  ownSeats: readonly Seat[],
+  ownSeats: readonly SeatRef[],
   { count, zones }: { count: number; zones: readonly string[] },
-): Beside | undefined {
+): AdjacentSeats | undefined {
   const areas = new Set(ownSeats.map(({ areaId }) => areaId))
   const isOwn = ({ areaId }: SeatedPart, slot: number) =>
     ownSeats.some(seat => seat.areaId === areaId && seat.slot === slot)
@@ -57,15 +57,15 @@ export function besideOf(
   return others && { beside: added, seats: [before, behind, ...others].flatMap(placesOf) }
 }
 
-function placesOf(span: Span) {
+function placesOf(span: SeatSpan) {
   return seatsOf(span).map(({ slot, zone }) => ({ areaId: span.of.areaId, slot, zone }))
 }
 
 /** The spans of a block in which the party sits side by side. */
-function piecesOf(of: FreeBlock, ownSeats: readonly Seat[]): Span[] {
+function piecesOf(of: AvailableBlock, ownSeats: readonly SeatRef[]): SeatSpan[] {
   const isIn = (n: number) =>
     ownSeats.some(({ areaId, slot }) => areaId === of.areaId && slot === of.block.seats[n]?.slot)
-  const pieces: Span[] = []
+  const pieces: SeatSpan[] = []
   for (let start = 0; start < of.block.seats.length; start++) {
     let count = 0
     while (isIn(start + count)) count++
@@ -76,16 +76,16 @@ function piecesOf(of: FreeBlock, ownSeats: readonly Seat[]): Span[] {
 }
 
 interface Growth {
-  piece: Span
+  piece: SeatSpan
   /** The seats added at each end. */
-  before: Span
-  behind: Span
+  before: SeatSpan
+  behind: SeatSpan
   added: number
   cost: number
 }
 
 /** The best way to add up to `count` seats to a piece, at either end. */
-function grow(piece: Span, count: number, mayBeGiven: (seat: PlanSeat) => boolean): Growth | undefined {
+function grow(piece: SeatSpan, count: number, mayBeGiven: (seat: PlanSeat) => boolean): Growth | undefined {
   const { of, start, count: length } = piece
   const isFree = (n: number) => {
     const seat = of.block.seats[n]

@@ -1,5 +1,5 @@
 import { isForAnybody } from '../halls/seating-blocks'
-import { type FreeBlock, freeBlocks, leastCost, type Run, runsOf, type SeatedPart, take } from './free-seats'
+import { type AvailableBlock, freeBlocks, leastCost, type SeatRun, runsOf, type SeatedPart, take } from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
 import { splitRuns } from './split-group'
 
@@ -80,14 +80,14 @@ export function leftOf(
 
 /** `looked`: the blocks that were looked at; all of them when fewer than `most` runs were found. */
 function sideBySide(
-  blocks: Iterator<FreeBlock>,
+  blocks: Iterator<AvailableBlock>,
   { count, most, wheelchairs = 0 }: BestRequest,
-): { runs: Run[]; looked: FreeBlock[] } {
-  const runs: Run[] = []
-  const looked: FreeBlock[] = []
+): { runs: SeatRun[]; looked: AvailableBlock[] } {
+  const runs: SeatRun[] = []
+  const looked: AvailableBlock[] = []
   /** The best run of each block that was looked at. */
-  const open: Run[] = []
-  const look = (of: FreeBlock) => {
+  const open: SeatRun[] = []
+  const look = (of: AvailableBlock) => {
     const run = cheapest(runsOf(of, count, wheelchairs))
     if (run) open.push(run)
   }
@@ -109,8 +109,8 @@ function sideBySide(
   return { runs, looked }
 }
 
-function cheapest(runs: Iterable<Run>): Run | undefined {
-  let best: Run | undefined
+function cheapest(runs: Iterable<SeatRun>): SeatRun | undefined {
+  let best: SeatRun | undefined
   for (const run of runs) if (!best || run.cost < best.cost) best = run
   return best
 }

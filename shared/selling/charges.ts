@@ -4,7 +4,7 @@ import type { Event, Price } from '../events/event'
 import { productionOf } from '../events/production-of'
 import { feesOf } from '../orders/fees'
 import type { Order, TicketLine } from '../orders/order'
-import { owedMinor, type Priced, taxesOf } from '../orders/order-rules'
+import { owedMinor, type PricedOrder, taxesOf } from '../orders/order-rules'
 
 /** The tax included in every price: its printed name, and its rate in hundredths of a percent of the net price. */
 export const tax = z.looseObject({
@@ -32,7 +32,7 @@ export const charges = z.looseObject({
 })
 export type Charges = z.infer<typeof charges>
 
-type Performance = Pick<Event, 'eventId' | 'productionId' | 'currency'>
+type ChargeableEvent = Pick<Event, 'eventId' | 'productionId' | 'currency'>
 
 const inCurrency = (code: string, one: Charges['fee']) => (one?.currency === code ? one : undefined)
 
@@ -42,20 +42,20 @@ export const chargesOfProduction = (
   { productions = {} }: Pick<Charges, 'productions'>,
 ) => (Object.hasOwn(productions, productionId) ? productions[productionId] : undefined)
 
-function feeAt(event: Performance, venue: Charges) {
+function feeAt(event: ChargeableEvent, venue: Charges) {
   const own = chargesOfProduction(productionOf(event), venue)
   return inCurrency(event.currency, own?.fee) ?? inCurrency(event.currency, venue.fee)
 }
 
 /** The fee on each ticket of this performance that is not free. */
-export const feeIn = (event: Performance, venue: Charges): number => feeAt(event, venue)?.perTicketMinor ?? 0
+export const feeIn = (event: ChargeableEvent, venue: Charges): number => feeAt(event, venue)?.perTicketMinor ?? 0
 
 /** The tax in the prices of this performance. */
-export const taxIn = (event: Performance, venue: Charges): Charges['tax'] =>
+export const taxIn = (event: ChargeableEvent, venue: Charges): Charges['tax'] =>
   chargesOfProduction(productionOf(event), venue)?.tax ?? venue.tax
 
 /** What a ticket of this performance carries with it; nothing if its production follows the venue. */
-export function ticketCharges(event: Performance, venue: Charges): Pick<TicketLine, 'charges'> {
+export function ticketCharges(event: ChargeableEvent, venue: Charges): Pick<TicketLine, 'charges'> {
   const own = chargesOfProduction(productionOf(event), venue)
   if (!own) return {}
   const included = own.tax ?? venue.tax
@@ -76,7 +76,7 @@ export const withFeeMinor = (
 
 /** The fees and the taxes of tickets that are sold now. */
 export function charged(
-  { currency: ofOrder, lines, discounts }: Priced & { currency: string },
+  { currency: ofOrder, lines, discounts }: PricedOrder & { currency: string },
   venue: Charges,
 ): Pick<Order, 'fees' | 'taxes'> {
   const { tax: included, fee: { name = '' } = {} } = venue

@@ -59,7 +59,7 @@ export const wanted = z.discriminatedUnion('pick', [
   }),
   wantedBest,
 ])
-export type Wanted = z.infer<typeof wanted>
+export type PlaceSelection = z.infer<typeof wanted>
 
 export const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 

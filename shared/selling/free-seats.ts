@@ -1,5 +1,5 @@
 import type { Point } from '../halls/row-order'
-import { type Block, blocksOf, isForAnybody } from '../halls/seating-blocks'
+import { type SeatingBlock, blocksOf, isForAnybody } from '../halls/seating-blocks'
 import type { Seat, Section, Stage } from '../halls/venue'
 import { rivalsIn } from './rivals'
 
@@ -13,9 +13,9 @@ export interface SeatedPart {
 }
 
 /** A block with its free seats; each list has one entry per seat. */
-export interface FreeBlock {
+export interface AvailableBlock {
   areaId: string
-  block: Block
+  block: SeatingBlock
   /** Free ordinary seats of any zone: a leftover seat could still be sold together with these. */
   free: boolean[]
   /** Free and of a zone that is asked for. */
@@ -23,14 +23,14 @@ export interface FreeBlock {
 }
 
 /** Seats side by side: `count` of a block, from its seat `start` on. */
-export interface Span {
-  of: FreeBlock
+export interface SeatSpan {
+  of: AvailableBlock
   start: number
   count: number
 }
 
 /** A span that may be given, and what it costs. */
-export interface Run extends Span {
+export interface SeatRun extends SeatSpan {
   /** Mean distance from the best point of the venue, in seat widths, and what leaving a single seat adds to it. */
   cost: number
   /** How many more lone seats there are once this run is taken; negative if it takes a lone seat. */
@@ -50,7 +50,7 @@ export function* freeBlocks(
   parts: readonly SeatedPart[],
   zones: readonly string[],
   isPutIn: (part: SeatedPart, slot: number) => boolean = () => false,
-): Generator<FreeBlock> {
+): Generator<AvailableBlock> {
   const all = parts.flatMap(part => {
     const spares = rivalsIn(part.section).spares.filter(({ slot }) => isPutIn(part, slot))
     return blocksOf(part.section, part.stage, spares).map(block => ({ part, block }))
@@ -69,7 +69,7 @@ export function* freeBlocks(
 }
 
 /** A table has no ends. Lists its seats from a free one that follows a taken one, so that no free run is cut in two. */
-function fromFreeSeat(table: Block, { isFree }: SeatedPart): Block {
+function fromFreeSeat(table: SeatingBlock, { isFree }: SeatedPart): SeatingBlock {
   const free = table.seats.map(({ slot }) => isFree(slot))
   const first = free.findIndex((isFree, n) => isFree && !free.at(n - 1))
   const turned = <T>(list: readonly T[]) => [...list.slice(first), ...list.slice(0, first)]
@@ -77,13 +77,13 @@ function fromFreeSeat(table: Block, { isFree }: SeatedPart): Block {
 }
 
 /** A lower bound on the cost of `count` seats in a block. Only a single customer gets the bonus for a lone seat. */
-export const leastCost = (block: Block, count: number) => block.lowestCost - (count === 1 ? aloneCost : 0)
+export const leastCost = (block: SeatingBlock, count: number) => block.lowestCost - (count === 1 ? aloneCost : 0)
 
 /**
  * The runs of `count` seats of a block that may be given: free, of the right zones, with exactly `wheelchairs`
  * wheelchair places, and companion seats only beside their own wheelchair place.
  */
-export function* runsOf(of: FreeBlock, count: number, wheelchairs: number): Generator<Run> {
+export function* runsOf(of: AvailableBlock, count: number, wheelchairs: number): Generator<SeatRun> {
   const { block, wanted } = of
   if (wheelchairs > 0 && !block.hasWheelchairs) return
   let length = 0
@@ -106,18 +106,18 @@ export function* runsOf(of: FreeBlock, count: number, wheelchairs: number): Gene
   }
 }
 
-export function seatsOf({ of, start, count }: Span): readonly Seat[] {
+export function seatsOf({ of, start, count }: SeatSpan): readonly Seat[] {
   return of.block.seats.slice(start, start + count)
 }
 
 /** Notes that the seats of a run are not free any more. */
-export function take({ of, start, count }: Span): void {
+export function take({ of, start, count }: SeatSpan): void {
   of.free.fill(false, start, start + count)
   of.wanted.fill(false, start, start + count)
 }
 
 /** The middle of a run. */
-export function middleOf(run: Span): Point {
+export function middleOf(run: SeatSpan): Point {
   const seats = seatsOf(run)
   return {
     x: seats.reduce((sum, seat) => sum + seat.x, 0) / seats.length,
@@ -126,7 +126,7 @@ export function middleOf(run: Span): Point {
 }
 
 /** How far the middle of a run is from the line of the stage's middle, in seat widths. */
-export const fromCentre = (run: Span): number => Math.abs(run.of.block.facing.aside(middleOf(run)))
+export const fromCentre = (run: SeatSpan): number => Math.abs(run.of.block.facing.aside(middleOf(run)))
 
 const plain = { fit: true, apart: 0 }
 
@@ -142,7 +142,7 @@ function kindsFit(seats: readonly Seat[], wheelchairs: number): { fit: boolean; 
   return { fit, apart: Math.min(wheelchairs, seats.length - wheelchairs) - accompanied.size }
 }
 
-function leftAlone(of: FreeBlock, start: number, count: number): number {
+function leftAlone(of: AvailableBlock, start: number, count: number): number {
   const { free } = of
   const end = start + count
   const wasAlone = count === 1 && free[start] && !free[start - 1] && !free[end] ? 1 : 0
@@ -150,7 +150,7 @@ function leftAlone(of: FreeBlock, start: number, count: number): number {
 }
 
 /** How many lone free seats remain just before `start` and at `end` when the seats between are taken. */
-export function aloneBeside({ free }: FreeBlock, start: number, end: number): number {
+export function aloneBeside({ free }: AvailableBlock, start: number, end: number): number {
   const before = free[start - 1] && !free[start - 2] ? 1 : 0
   const behind = free[end] && !free[end + 1] ? 1 : 0
   return before + behind

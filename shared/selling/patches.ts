@@ -1,6 +1,6 @@
 import { distance } from '../halls/row-order'
 import type { Seat } from '../halls/venue'
-import { type Span, seatsOf } from './free-seats'
+import { type SeatSpan, seatsOf } from './free-seats'
 
 /** Seats at most so far apart, in pitches, are neighbours: side by side, in front or behind. An aisle is wider. */
 const neighboursWithin = 1.9
@@ -8,7 +8,7 @@ const neighboursWithin = 1.9
 /** Maps each span to the spans that have a seat beside, in front of or behind one of its seats. */
 export type Neighbours<S> = ReadonlyMap<S, readonly S[]>
 
-export function neighboursOf<S extends Span>(spans: readonly S[]): Neighbours<S> {
+export function neighboursOf<S extends SeatSpan>(spans: readonly S[]): Neighbours<S> {
   const neighbours = new Map(spans.map(span => [span, [] as S[]]))
   const fromFront = spans.map(boxOf).sort((a, b) => a.top - b.top)
   for (const [n, one] of fromFront.entries())
@@ -45,7 +45,7 @@ export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
   return patches
 }
 
-interface Box<S extends Span> {
+interface SpanBounds<S extends SeatSpan> {
   span: S
   seats: readonly Seat[]
   /** How far away its neighbours may be, in seat widths. */
@@ -56,7 +56,7 @@ interface Box<S extends Span> {
   bottom: number
 }
 
-function boxOf<S extends Span>(span: S): Box<S> {
+function boxOf<S extends SeatSpan>(span: S): SpanBounds<S> {
   const seats = seatsOf(span)
   const box = {
     left: Number.POSITIVE_INFINITY,
@@ -73,7 +73,7 @@ function boxOf<S extends Span>(span: S): Box<S> {
   return { span, seats, reach: neighboursWithin * span.of.block.pitch, ...box }
 }
 
-function areClose(one: Box<Span>, other: Box<Span>): boolean {
+function areClose(one: SpanBounds<SeatSpan>, other: SpanBounds<SeatSpan>): boolean {
   return (
     one.span.of.areaId === other.span.of.areaId &&
     other.left <= one.right + one.reach &&

@@ -1,6 +1,6 @@
 import { distance } from '../halls/row-order'
 import type { Seat } from '../halls/venue'
-import { fromCentre, middleOf, type Run, seatsOf } from './free-seats'
+import { fromCentre, middleOf, type SeatRun, seatsOf } from './free-seats'
 import { neighboursOf, patchesOf } from './patches'
 
 /** The reasons that explain the choice of a group's seats. */
@@ -34,7 +34,7 @@ const goodRowWithin = 3
 const centralWithin = 3
 
 /** The group that sits on `runs`. The other runs are placed near the first. */
-export function groupOf(runs: readonly Run[]): BestGroup {
+export function groupOf(runs: readonly SeatRun[]): BestGroup {
   const seats = runs.flatMap(run =>
     seatsOf(run).map(seat => ({ areaId: run.of.areaId, row: run.of.block.row, seat })),
   )
@@ -49,13 +49,13 @@ export function groupOf(runs: readonly Run[]): BestGroup {
 }
 
 /** How far the pieces of a group are from its first one, in seat widths. */
-export function spreadOf([first, ...others]: readonly Run[]): number {
+export function spreadOf([first, ...others]: readonly SeatRun[]): number {
   if (!first) return 0
   const middle = middleOf(first)
   return others.reduce((sum, run) => sum + distance(middle, middleOf(run)), 0)
 }
 
-function reasonsFor(runs: readonly Run[]): BestReason[] {
+function reasonsFor(runs: readonly SeatRun[]): BestReason[] {
   const seats = runs.flatMap(seatsOf)
   const alone = runs.reduce((sum, run) => sum + run.alone, 0)
   const said: [BestReason, boolean][] = [

@@ -1,10 +1,10 @@
 import { distance, isForAnybody, type Point } from '../halls/seating-blocks'
-import { type FreeBlock, middleOf, type Run, runsOf, type Span, take } from './free-seats'
+import { type AvailableBlock, middleOf, type SeatRun, runsOf, type SeatSpan, take } from './free-seats'
 import { type Neighbours, neighboursOf, patchesOf } from './patches'
 import { spreadOf } from './seat-group'
 
 /** Free ordinary seats, of which a group can get some or all. */
-interface Room {
+interface SeatingSpace {
   length: number
   middle: Point
   /** Mean distance of its seats from the best point of the venue. */
@@ -12,13 +12,13 @@ interface Room {
 }
 
 /** A maximal span of free seats side by side. */
-interface Stretch extends Room, Span {}
+interface CandidateSpan extends SeatingSpace, SeatSpan {}
 
 /** Stretches one behind the other, without an aisle between them. */
-interface Patch extends Room {
+interface Patch extends SeatingSpace {
   /** The longest first. */
-  stretches: readonly Stretch[]
-  neighbours: Neighbours<Stretch>
+  stretches: readonly CandidateSpan[]
+  neighbours: Neighbours<CandidateSpan>
   /** The cost of its best stretch. */
   lowestCost: number
 }
@@ -37,16 +37,16 @@ const alonePersonCost = 12
  * @returns undefined when there are not enough seats at all
  */
 export function splitRuns(
-  blocks: readonly FreeBlock[],
+  blocks: readonly AvailableBlock[],
   count: number,
   wheelchairs: number,
-): Run[] | undefined {
+): SeatRun[] | undefined {
   return wheelchairs === 0 ? splitSeats(blocks, count) : aroundWheelchairs(blocks, count, wheelchairs)
 }
 
 /** @param near where the rest of the group is */
-export function splitSeats(blocks: readonly FreeBlock[], count: number, near?: Point): Run[] | undefined {
-  let best: Seated | undefined
+export function splitSeats(blocks: readonly AvailableBlock[], count: number, near?: Point): SeatRun[] | undefined {
+  let best: SplitSeating | undefined
   const patches: Patch[] = []
   for (const { lowestCost, blocks: own } of byArea(blocks)) {
     // The group fits into one part of the venue, and no remaining area can be better.
@@ -70,20 +70,20 @@ export function splitSeats(blocks: readonly FreeBlock[], count: number, near?: P
   return best?.runs
 }
 
-interface Seated {
-  runs: Run[]
+interface SplitSeating {
+  runs: SeatRun[]
   cost: number
 }
 
-function better(best: Seated | undefined, runs: Run[], near: Point | undefined): Seated | undefined {
+function better(best: SplitSeating | undefined, runs: SeatRun[], near: Point | undefined): SplitSeating | undefined {
   if (runs.length === 0) return best
   const cost = costOf(runs, near)
   return best && best.cost <= cost ? best : { runs, cost }
 }
 
 /** The blocks by area; the area with the best seat comes first. */
-function byArea(blocks: readonly FreeBlock[]): { lowestCost: number; blocks: FreeBlock[] }[] {
-  const areas = new Map<string, { lowestCost: number; blocks: FreeBlock[] }>()
+function byArea(blocks: readonly AvailableBlock[]): { lowestCost: number; blocks: AvailableBlock[] }[] {
+  const areas = new Map<string, { lowestCost: number; blocks: AvailableBlock[] }>()
   for (const of of blocks) {
     const { lowestCost } = of.block
     const area = areas.get(of.areaId)
@@ -96,12 +96,12 @@ function byArea(blocks: readonly FreeBlock[]): { lowestCost: number; blocks: Fre
   return [...areas.values()].sort((a, b) => a.lowestCost - b.lowestCost)
 }
 
-function patchesIn(blocks: readonly FreeBlock[]): Patch[] {
+function patchesIn(blocks: readonly AvailableBlock[]): Patch[] {
   const neighbours = neighboursOf(blocks.flatMap(of => [...stretchesOf(of)]))
   return patchesOf(neighbours).map(stretches => patchOf(stretches, neighbours))
 }
 
-function* stretchesOf(of: FreeBlock): Generator<Stretch> {
+function* stretchesOf(of: AvailableBlock): Generator<CandidateSpan> {
   const { block, wanted } = of
   let sum = { length: 0, cost: 0, x: 0, y: 0 }
   for (let n = 0; n <= wanted.length; n++) {
@@ -121,9 +121,9 @@ function* stretchesOf(of: FreeBlock): Generator<Stretch> {
   }
 }
 
-function patchOf(stretches: readonly Stretch[], neighbours: Neighbours<Stretch>): Patch {
+function patchOf(stretches: readonly CandidateSpan[], neighbours: Neighbours<CandidateSpan>): Patch {
   const length = stretches.reduce((sum, stretch) => sum + stretch.length, 0)
-  const mean = (of: (own: Stretch) => number) =>
+  const mean = (of: (own: CandidateSpan) => number) =>
     stretches.reduce((sum, stretch) => sum + of(stretch) * stretch.length, 0) / length
   return {
     stretches: [...stretches].sort((a, b) => b.length - a.length),
@@ -139,7 +139,7 @@ function patchOf(stretches: readonly Stretch[], neighbours: Neighbours<Stretch>)
  * Yields sets of the fewest `rooms` that hold `count` seats, each around a different centre. The centres are the best
  * rooms, and the largest room, which always gives a result.
  */
-function* fewestRooms<R extends Room>(rooms: readonly R[], count: number, near?: Point): Generator<R[]> {
+function* fewestRooms<R extends SeatingSpace>(rooms: readonly R[], count: number, near?: Point): Generator<R[]> {
   const largestFirst = [...rooms].sort((a, b) => b.length - a.length)
   const pieces = fewestPieces(largestFirst, count)
   if (pieces === undefined) return
@@ -153,7 +153,7 @@ function* fewestRooms<R extends Room>(rooms: readonly R[], count: number, near?:
   }
 }
 
-function fewestPieces(largestFirst: readonly Room[], count: number): number | undefined {
+function fewestPieces(largestFirst: readonly SeatingSpace[], count: number): number | undefined {
   let seats = 0
   for (const [n, { length }] of largestFirst.entries()) {
     seats += length
@@ -163,7 +163,7 @@ function fewestPieces(largestFirst: readonly Room[], count: number): number | un
 }
 
 /** The number of seats in the `pieces` largest rooms, ignoring those in `without`. */
-function lengthOf(largestFirst: readonly Room[], pieces: number, without: readonly Room[]): number {
+function lengthOf(largestFirst: readonly SeatingSpace[], pieces: number, without: readonly SeatingSpace[]): number {
   let seats = 0
   let left = pieces
   for (const room of largestFirst) {
@@ -176,7 +176,7 @@ function lengthOf(largestFirst: readonly Room[], pieces: number, without: readon
 }
 
 /** Picks at most `pieces` rooms for `count` people: `centre`, then each time the nearest that lets the rest fit. */
-function gather<R extends Room>(
+function gather<R extends SeatingSpace>(
   rooms: readonly R[],
   centre: R,
   pieces: number,
@@ -200,8 +200,8 @@ function gather<R extends Room>(
 }
 
 /** The best seats for `count` people of a patch that has room for them. */
-function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point | undefined): Run[] {
-  let best: Seated | undefined
+function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point | undefined): SeatRun[] {
+  let best: SplitSeating | undefined
   const choices = [...fewestRooms(stretches, count, near), ...grown(stretches, neighbours, count, near)]
   for (const chosen of choices) {
     best = better(best, seated(chosen, count, near) ?? [], near)
@@ -211,18 +211,18 @@ function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point |
 
 /** Grows sets of stretches row by row from one stretch, always adding the nearest neighbour. */
 function* grown(
-  stretches: readonly Stretch[],
-  neighbours: Neighbours<Stretch>,
+  stretches: readonly CandidateSpan[],
+  neighbours: Neighbours<CandidateSpan>,
   count: number,
   near?: Point,
-): Generator<Stretch[]> {
-  const distanceOf = (stretch: Stretch) => stretch.cost + (near ? distance(near, stretch.middle) : 0)
+): Generator<CandidateSpan[]> {
+  const distanceOf = (stretch: CandidateSpan) => stretch.cost + (near ? distance(near, stretch.middle) : 0)
   const centres = [...stretches].sort((a, b) => distanceOf(a) - distanceOf(b)).slice(0, centresTried)
   for (const centre of centres) {
     const chosen = [centre]
-    const edge = new Set<Stretch>()
+    const edge = new Set<CandidateSpan>()
     let rest = count - centre.length
-    for (let last: Stretch | undefined = centre; last && rest > 0; ) {
+    for (let last: CandidateSpan | undefined = centre; last && rest > 0; ) {
       edge.delete(last)
       for (const own of neighbours.get(last) ?? []) if (!chosen.includes(own)) edge.add(own)
       last = undefined
@@ -240,7 +240,7 @@ function* grown(
  * The cost of `runs`. Separate patches weigh most, then people who sit alone, then the distance from each other and
  * from the best point.
  */
-function costOf(runs: readonly Run[], near: Point | undefined): number {
+function costOf(runs: readonly SeatRun[], near: Point | undefined): number {
   const count = runs.reduce((sum, run) => sum + run.count, 0)
   const alone = runs.filter(run => run.count === 1).length
   return (
@@ -256,7 +256,7 @@ function costOf(runs: readonly Run[], near: Point | undefined): number {
 const apartCost = 1_000
 
 /** Seats `count` people on the stretches, the first one full, nobody by themselves where that can be helped. */
-function seated(stretches: readonly Stretch[], count: number, near: Point | undefined): Run[] | undefined {
+function seated(stretches: readonly CandidateSpan[], count: number, near: Point | undefined): SeatRun[] | undefined {
   let rest = count
   const sizes = stretches.map(({ length }) => {
     const size = Math.min(length, rest)
@@ -270,10 +270,10 @@ function seated(stretches: readonly Stretch[], count: number, near: Point | unde
     sizes[giver] = (sizes[giver] ?? 0) - 1
   }
   const centre = near ?? stretches[0]?.middle
-  const runs: Run[] = []
+  const runs: SeatRun[] = []
   for (const [n, stretch] of stretches.entries()) {
     const { of, start, length } = stretch
-    let best: { run: Run; cost: number } | undefined
+    let best: { run: SeatRun; cost: number } | undefined
     for (const run of runsOf(of, sizes[n] ?? 0, 0)) {
       if (run.start < start || run.start + run.count > start + length) continue
       const cost = run.cost + (centre ? distance(centre, middleOf(run)) : 0)
@@ -290,13 +290,13 @@ function seated(stretches: readonly Stretch[], count: number, near: Point | unde
  * are not enough wheelchair places side by side, each gets one companion, as long as there are companions left.
  */
 function aroundWheelchairs(
-  blocks: readonly FreeBlock[],
+  blocks: readonly AvailableBlock[],
   count: number,
   wheelchairs: number,
-): Run[] | undefined {
+): SeatRun[] | undefined {
   // Works on a copy, in which each piece marks its seats as taken for the next.
   const copies = blocks.map(of => ({ ...of, free: [...of.free], wanted: [...of.wanted] }))
-  const runs: Run[] = []
+  const runs: SeatRun[] = []
   const place = (size: number, places: number): boolean => {
     const near = runs[0] && middleOf(runs[0])
     const run = nearestRun(copies, size, places, near)
@@ -317,19 +317,19 @@ function aroundWheelchairs(
   const rest = count - seatedOn(runs)
   const others = rest > 0 ? splitSeats(copies, rest, runs[0] && middleOf(runs[0])) : []
   if (!others) return undefined
-  const original = (run: Run): Run => ({ ...run, of: blocks[copies.indexOf(run.of)] ?? run.of })
+  const original = (run: SeatRun): SeatRun => ({ ...run, of: blocks[copies.indexOf(run.of)] ?? run.of })
   return [...runs, ...others].map(original)
 }
 
-const seatedOn = (runs: readonly Run[]) => runs.reduce((sum, run) => sum + run.count, 0)
+const seatedOn = (runs: readonly SeatRun[]) => runs.reduce((sum, run) => sum + run.count, 0)
 
 function nearestRun(
-  blocks: readonly FreeBlock[],
+  blocks: readonly AvailableBlock[],
   count: number,
   wheelchairs: number,
   near: Point | undefined,
-): Run | undefined {
-  let best: { run: Run; cost: number } | undefined
+): SeatRun | undefined {
+  let best: { run: SeatRun; cost: number } | undefined
   for (const of of blocks)
     for (const run of runsOf(of, count, wheelchairs)) {
       const cost = run.cost + (near ? distance(near, middleOf(run)) : 0)

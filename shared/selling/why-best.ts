@@ -1,9 +1,9 @@
 import type { Place } from '../orders/order'
-import { freeBlocks, fromCentre, type Run, runsOf, type SeatedPart } from './free-seats'
+import { freeBlocks, fromCentre, type SeatRun, runsOf, type SeatedPart } from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
 
 /** Seats of a group that are side by side. */
-export interface Piece {
+export interface SeatGroupPart {
   areaId: string
   row: string
   /** In their order along the row. */
@@ -14,8 +14,8 @@ export interface Piece {
 }
 
 /** A group as it sits: why it is good, and where its pieces are, the largest first. */
-export interface Seating extends Pick<BestGroup, 'reasons' | 'score' | 'patches'> {
-  pieces: readonly Piece[]
+export interface SeatingExplanation extends Pick<BestGroup, 'reasons' | 'score' | 'patches'> {
+  pieces: readonly SeatGroupPart[]
 }
 
 /**
@@ -25,12 +25,12 @@ export interface Seating extends Pick<BestGroup, 'reasons' | 'score' | 'patches'
 export function seatingOf(
   parts: readonly SeatedPart[],
   places: readonly Pick<Place, 'areaId' | 'slot'>[],
-): Seating {
+): SeatingExplanation {
   const wanted = new Set(places.map(({ areaId, slot }) => `${areaId} ${slot}`))
   const zones = new Set(
     parts.flatMap(({ section }) => section.rows.flatMap(row => row.seats.map(seat => seat.zone))),
   )
-  const runs: Run[] = []
+  const runs: SeatRun[] = []
   for (const of of freeBlocks(parts, [...zones], ({ areaId }, slot) => wanted.has(`${areaId} ${slot}`))) {
     const { seats } = of.block
     const isIn = (n: number) => wanted.has(`${of.areaId} ${seats[n]?.slot}`)
@@ -47,7 +47,7 @@ export function seatingOf(
   return { reasons, score, patches, pieces: runs.map(pieceOf) }
 }
 
-function runAt(of: Run['of'], start: number, count: number): Run {
+function runAt(of: SeatRun['of'], start: number, count: number): SeatRun {
   const seats = of.block.seats.slice(start, start + count)
   const wheelchairs = seats.filter(seat => seat.kind === 'wheelchair').length
   for (const run of runsOf(of, count, wheelchairs)) if (run.start === start) return run
@@ -56,7 +56,7 @@ function runAt(of: Run['of'], start: number, count: number): Run {
   return { of, start, count, alone: 0, cost }
 }
 
-function pieceOf(run: Run): Piece {
+function pieceOf(run: SeatRun): SeatGroupPart {
   const seats = run.of.block.seats.slice(run.start, run.start + run.count)
   return {
     areaId: run.of.areaId,

@@ -1,6 +1,6 @@
 import { emptyPlan, type HallPlan, type PlanSeat } from '../halls/plan'
 
-interface Grid {
+interface GridPlanOptions {
   sections?: number
   rows: number
   seats: number
@@ -9,7 +9,7 @@ interface Grid {
 }
 
 /** A plan of straight rows before a stage. Its sections are `s1`, `s2`…, ten side by side; its zones are `a` and `b`. */
-export function gridPlan({ sections = 1, rows, seats, change }: Grid): HallPlan {
+export function gridPlan({ sections = 1, rows, seats, change }: GridPlanOptions): HallPlan {
   const from1 = (length: number) => Array.from({ length }, (_, n) => n + 1)
   const seatOf = (section: number, row: number, number: number): PlanSeat[] => {
     const seat: PlanSeat = {

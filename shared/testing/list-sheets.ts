@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
 import { kinds } from '../imports/entries'
 import { kindOf, matchOf } from '../imports/file/columns'
-import type { Answers } from '../imports/file/questions'
+import type { ImportAnswers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { understand } from '../imports/file/understand'
 import type { VenueTerms } from '../imports/venue-terms'
@@ -17,7 +17,7 @@ export const venue: VenueTerms = {
 const nowMs = Date.parse('2027-01-01T12:00:00Z')
 
 /** Reads a file as the list that it seems to be, for a venue with one hall. */
-export function read(content: string | Uint8Array, answers: Answers = {}) {
+export function read(content: string | Uint8Array, answers: ImportAnswers = {}) {
   const table = openTable(typeof content === 'string' ? strToU8(content) : content)
   const kind = kinds.find(kind => kind === kindOf(table))
   if (!kind) throw new Error(`It is read as ${kindOf(table)}`)

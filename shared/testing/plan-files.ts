@@ -1,13 +1,13 @@
 import { strToU8 } from 'fflate'
 import { openPlanFile } from '../halls/files/open'
-import type { Answers, QuestionId } from '../halls/files/reading'
-import { type Trial, trialOf } from '../halls/files/trial'
+import type { PlanAnswers, PlanQuestionId } from '../halls/files/reading'
+import { type PlanImportPreview, trialOf } from '../halls/files/trial'
 import { type HallPlan, hallPlan, seatsIn } from '../halls/plan'
 import { problemsOf } from '../halls/problems'
 import { planFilesText } from '../languages/en/halls/files'
 
 /** Reads a file, and checks that its plan could be stored. */
-export function tried(file: string | Uint8Array, answers: Answers = {}, before?: HallPlan): Trial {
+export function tried(file: string | Uint8Array, answers: PlanAnswers = {}, before?: HallPlan): PlanImportPreview {
   const bytes = typeof file === 'string' ? strToU8(file) : file
   const trial = trialOf(openPlanFile(bytes), {
     names: planFilesText.names,
@@ -19,7 +19,7 @@ export function tried(file: string | Uint8Array, answers: Answers = {}, before?:
 }
 
 /** Each row as `Stalls A: 1 2 | 3`, where `|` stands between seats that are not neighbours. */
-export const rowsIn = ({ plan }: Trial): string[] =>
+export const rowsIn = ({ plan }: PlanImportPreview): string[] =>
   plan.sections.flatMap(({ name, rows }) =>
     rows.map(({ label, seats }) => {
       const labels = seats.map((seat, n) => {
@@ -31,17 +31,17 @@ export const rowsIn = ({ plan }: Trial): string[] =>
   )
 
 /** Each question as `id=answer×count`. */
-export const askedIn = ({ questions }: Trial): string[] =>
+export const askedIn = ({ questions }: PlanImportPreview): string[] =>
   questions.map(({ id, answer, count }) => `${id}=${answer}×${count}`)
 
-export const problemsIn = ({ plan }: Trial): string[] => problemsOf(plan).map(({ kind }) => kind)
+export const problemsIn = ({ plan }: PlanImportPreview): string[] => problemsOf(plan).map(({ kind }) => kind)
 
 /** The name of each seat's zone. */
-export const zonesIn = ({ plan }: Trial) =>
+export const zonesIn = ({ plan }: PlanImportPreview) =>
   [...seatsIn(plan)].map(({ seat }) => plan.zones.find(({ zoneId }) => zoneId === seat.zone)?.name)
 
-export const kindsIn = ({ plan }: Trial) => [...seatsIn(plan)].map(({ seat }) => seat.kind)
+export const kindsIn = ({ plan }: PlanImportPreview) => [...seatsIn(plan)].map(({ seat }) => seat.kind)
 
 /** What a question names. */
-export const examplesIn = ({ questions }: Trial, id: QuestionId) =>
+export const examplesIn = ({ questions }: PlanImportPreview, id: PlanQuestionId) =>
   questions.find(one => one.id === id)?.examples

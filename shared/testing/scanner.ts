@@ -46,14 +46,14 @@ const layouts = {
   ],
 } as const
 
-export type Layout = keyof typeof layouts
-export const layoutNames = Object.keys(layouts) as Layout[]
+export type KeyboardLayout = keyof typeof layouts
+export const layoutNames = Object.keys(layouts) as KeyboardLayout[]
 
 export interface Scanner {
   /** The computer's layout. */
-  computer?: Layout
+  computer?: KeyboardLayout
   /** The layout that the scanner is set to. They are delivered with `us`. */
-  setTo?: Layout
+  setTo?: KeyboardLayout
   /** Caps Lock is on. In German and French Windows it shifts the `digits` row as well. */
   capsLock?: 'letters' | 'digits'
 }

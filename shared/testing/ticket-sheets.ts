@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
-import type { Entry } from '../imports/entries'
+import type { ImportEntry } from '../imports/entries'
 import { kindOf, matchOf } from '../imports/file/columns'
-import type { Answers } from '../imports/file/questions'
+import type { ImportAnswers } from '../imports/file/questions'
 import { openTable } from '../imports/file/table'
 import { placeText } from '../imports/file/tickets/names'
 import { understand } from '../imports/file/understand'
@@ -56,7 +56,7 @@ export const venue: VenueTerms = {
 }
 
 /** Reads these lines as a list of tickets for a small venue. */
-export function read(lines: string[], answers: Answers = {}, now = '2027-01-01') {
+export function read(lines: string[], answers: ImportAnswers = {}, now = '2027-01-01') {
   const table = openTable(strToU8(`${lines.join('\n')}\n`))
   if (kindOf(table) !== 'tickets') throw new Error(`It is read as ${kindOf(table)}`)
   const choices = { match: matchOf(table, 'tickets'), answers, fileName: 'old.csv', venue }
@@ -65,7 +65,7 @@ export function read(lines: string[], answers: Answers = {}, now = '2027-01-01')
     ...choices,
     nowMs: Date.parse(now),
   })
-  const entries = found.entries as Entry<'tickets'>[]
+  const entries = found.entries as ImportEntry<'tickets'>[]
   return {
     entries,
     seats: entries.flatMap(entry => entry.tickets.map((_, n) => placeText(entry, n, venue))),

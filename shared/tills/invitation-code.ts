@@ -33,10 +33,10 @@ export function codeOf({ address, port, secret, fingerprint }: Invitation): stri
 }
 
 /** The decoded invitation; or how many characters are missing or extra; or which group (from 1) has a typo. */
-export type ReadCode = { invitation: Invitation } | { missing: number } | { wrongGroup: number }
+export type ParsedInvitationCode = { invitation: Invitation } | { missing: number } | { wrongGroup: number }
 
 /** Reads a code however it is spaced, in capitals or not, with O for 0 and I or L for 1. */
-export function readCode(typed: string): ReadCode {
+export function readCode(typed: string): ParsedInvitationCode {
   const text = typed.toUpperCase().replaceAll(/[\s-]/g, '').replaceAll('O', '0').replaceAll(/[IL]/g, '1')
   const values = [...text].map(letter => alphabet.indexOf(letter))
   let figures = 0n

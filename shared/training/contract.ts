@@ -12,7 +12,7 @@ const prepared = z.discriminatedUnion('is', [
   /** `why` is a sentence, such as that the disk is full. */
   z.looseObject({ is: z.literal('not-started'), why: message }),
 ])
-export type Prepared = z.infer<typeof prepared>
+export type PreparedTraining = z.infer<typeof prepared>
 
 /** Practice on a throw-away copy of the venue. Nothing here changes the venue's cluster. */
 export const trainingContract = {

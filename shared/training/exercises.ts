@@ -26,13 +26,13 @@ export const misses = [
 export type Miss = (typeof misses)[number]
 
 /** Judges an order as it stands. Undefined: it is too early to say. */
-type Rule = (order: Order) => 'right' | Miss | undefined
+type ExerciseRule = (order: Order) => 'right' | Miss | undefined
 
 const has = ({ payments }: Order, method: PaymentMethod, status: Payment['status'] = 'captured') =>
   payments.some(payment => payment.method === method && payment.status === status)
 
 const ofSold =
-  (rule: Rule): Rule =>
+  (rule: ExerciseRule): ExerciseRule =>
   order =>
     order.status === 'sold' ? rule(order) : undefined
 
@@ -81,23 +81,23 @@ const rules = {
     if (status === 'void') return 'right'
     return refunds.length > 0 ? 'notUndone' : undefined
   },
-} satisfies Record<string, Rule>
+} satisfies Record<string, ExerciseRule>
 
 /** `shift` is done when the trainee closes a shift. */
 export type Exercise = keyof typeof rules | 'shift'
 export const exercises = [...Object.keys(rules), 'shift'] as Exercise[]
 
-export const judge = (exercise: Exercise, order: Order): ReturnType<Rule> =>
+export const judge = (exercise: Exercise, order: Order): ReturnType<ExerciseRule> =>
   exercise === 'shift' ? undefined : rules[exercise](order)
 
 /** What the performances of a training have to sell. */
-export interface Offered {
+export interface TrainingEventFeatures {
   hasTwoPrices: boolean
   hasWheelchairPlace: boolean
 }
 
 /** Ten exercises that can be done in this venue. `card` and `undo` stand in for those that cannot. */
-export function exercisesFor({ hasTwoPrices, hasWheelchairPlace }: Offered): Exercise[] {
+export function exercisesFor({ hasTwoPrices, hasWheelchairPlace }: TrainingEventFeatures): Exercise[] {
   const leftOut = [hasTwoPrices ? 'card' : 'family', hasWheelchairPlace ? 'undo' : 'wheelchair']
   return exercises.filter(exercise => !leftOut.includes(exercise))
 }

@@ -9,15 +9,15 @@ export const sheet = z.looseObject({
     z.looseObject({ exercise: z.enum(exercises), isDone: z.boolean(), miss: z.enum(misses).optional() }),
   ),
 })
-export type Sheet = z.infer<typeof sheet>
+export type TrainingSheet = z.infer<typeof sheet>
 
-export const emptySheet = (offered: readonly Exercise[]): Sheet => ({
+export const emptySheet = (offered: readonly Exercise[]): TrainingSheet => ({
   tries: 0,
   rows: offered.map(exercise => ({ exercise, isDone: false })),
 })
 
 /** Ticks off what the order gets right. An order that earns a tick is no miss at the other exercises. */
-export function afterOrder(before: Sheet, order: Order): Sheet {
+export function afterOrder(before: TrainingSheet, order: Order): TrainingSheet {
   const right = before.rows.filter(row => !row.isDone && judge(row.exercise, order) === 'right')
   if (right.length > 0)
     return ticked(
@@ -31,7 +31,7 @@ export function afterOrder(before: Sheet, order: Order): Sheet {
   return { tries: before.tries + 1, rows }
 }
 
-export const ticked = ({ tries, rows }: Sheet, done: readonly Exercise[]): Sheet => ({
+export const ticked = ({ tries, rows }: TrainingSheet, done: readonly Exercise[]): TrainingSheet => ({
   tries: tries + 1,
   rows: rows.map(({ exercise, isDone }) => ({ exercise, isDone: isDone || done.includes(exercise) })),
 })

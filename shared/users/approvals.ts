@@ -83,7 +83,7 @@ export const stepsAlone = [
 export const nobody = ' '
 
 /** The facts about a step that decide whether it needs an approval. */
-export interface Given {
+export interface ApprovalFacts {
   /** Free tickets of a kind that others pay for. */
   comps?: number
   /** Money that goes back to the customer. */
@@ -96,7 +96,7 @@ export interface Given {
 /** Whether `step` needs a supervisor's approval. */
 export function takesApproval(
   step: StepName,
-  { comps = 0, backMinor = 0, isLate = false, isOtherWay = false }: Given = {},
+  { comps = 0, backMinor = 0, isLate = false, isOtherWay = false }: ApprovalFacts = {},
 ): boolean {
   switch (approvalOf[step]) {
     case 'never':
@@ -123,7 +123,7 @@ export function compsIn(lines: readonly Pick<TicketLine, 'isComp' | 'priceMinor'
 export function givenBetween(
   before: Pick<Order, 'lines' | 'refunds'>,
   after: Pick<Order, 'lines' | 'refunds'>,
-): Given {
+): ApprovalFacts {
   const freeIn = (lines: Order['lines']) => lines.filter(({ priceMinor }) => priceMinor === 0).length
   const more = (count: typeof freeIn) => count(after.lines) - count(before.lines)
   return {

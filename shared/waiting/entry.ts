@@ -11,7 +11,7 @@ export const wished = z.object({
   hasWheelchair: z.boolean().optional(),
   maySitApart: z.boolean().optional(),
 })
-export type Wished = z.infer<typeof wished>
+export type WaitingListRequest = z.infer<typeof wished>
 
 /** What came of a call about an offer. */
 export const callOutcome = z.enum(['coming', 'no-answer'])

@@ -8,10 +8,10 @@ export const foyerMinutes = 5
 /** How long a till may sell past the list. */
 export const bypassMinutes = 5
 
-type Timed = Pick<Event, 'start' | 'doors'>
+type EventStartTimes = Pick<Event, 'start' | 'doors'>
 
 /** Where an event does not say when its doors open, that is half an hour before its start. */
-export const doorsMs = ({ start, doors }: Timed): number =>
+export const doorsMs = ({ start, doors }: EventStartTimes): number =>
   doors ? Date.parse(doors) : Date.parse(start) - 30 * minuteMs
 
 /** Between these times on the venue's clock, nobody is expected to answer an offer. */
@@ -26,21 +26,21 @@ function pastTheNight(endMs: number, minutes: number, timeZone: string): number 
 }
 
 /** An offer ends by the doors, unless that leaves no time to answer it. */
-export function offerEnd(event: Timed, offer: { nowMs: number; minutes: number; timeZone: string }): string {
+export function offerEnd(event: EventStartTimes, offer: { nowMs: number; minutes: number; timeZone: string }): string {
   const { nowMs, minutes, timeZone } = offer
   const endMs = Math.min(pastTheNight(nowMs + minutes * minuteMs, minutes, timeZone), doorsMs(event))
   return new Date(Math.max(endMs, nowMs + foyerMinutes * minuteMs)).toISOString()
 }
 
 /** An accepted offer is overdue a quarter of an hour before the start, so that the foyer can still have its places. */
-export const acceptedEndMs = ({ start }: Timed): number => Date.parse(start) - 15 * minuteMs
+export const acceptedEndMs = ({ start }: EventStartTimes): number => Date.parse(start) - 15 * minuteMs
 
 /** A guest who says late that she is coming still gets a few minutes. */
-export const comingEndMs = (event: Timed, nowMs: number): number =>
+export const comingEndMs = (event: EventStartTimes, nowMs: number): number =>
   Math.max(acceptedEndMs(event), nowMs + foyerMinutes * minuteMs)
 
 /** A guest who has accepted and is in the foyer can queue until the start. */
-export const arrivedEndMs = ({ start }: Timed, nowMs: number): number =>
+export const arrivedEndMs = ({ start }: EventStartTimes, nowMs: number): number =>
   Math.max(Date.parse(start), nowMs + foyerMinutes * minuteMs)
 
 /** An acceptance that is taken back leaves the offer its own time, and a few minutes if that is over. */

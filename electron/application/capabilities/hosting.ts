@@ -6,21 +6,21 @@ import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { mkdir } from '../../platform/os/file-system'
 import type { Drawers } from '../../services/drawers'
 import type { DoneStep, OnHostedDone, Unattended } from '../../services/selling'
-import type { Signing } from '../../services/signing'
+import type { SigningService } from '../../services/signing'
 import { createAuditLog } from '../../terminal/audit-log'
 import { capability, type Terminal } from '../../terminal/capability'
 import { enrol, stayEnrolled } from '../../terminal/enrol'
 import { impatient } from '../../terminal/patience'
 import { Running } from '../../terminal/running'
 
-type Host = Terminal & { signing: Signing }
-type Hosted = Unattended & { signing: Signing; drawers: Drawers }
-type Start = (terminal: Terminal) => Promise<Hosted>
+type HostingTerminal = Terminal & { signing: SigningService }
+type Hosted = Unattended & { signing: SigningService; drawers: Drawers }
+type HostedStarter = (terminal: Terminal) => Promise<Hosted>
 
 /** The further terminals in the counter's process: the unattended one, and the demo's second cashier's. */
-export const hosting = (start: Start) =>
+export const hosting = (start: HostedStarter) =>
   capability({
-    start(host: Host) {
+    start(host: HostingTerminal) {
       const listeners: ((done: DoneStep) => void)[] = []
       async function startHeard(terminal: Terminal) {
         const hosted = await start(terminal)
@@ -43,7 +43,7 @@ export const hosting = (start: Start) =>
  * compare its journal with the cluster.
  * @returns a function that gives the terminal, or throws a ClusterFailure; the next call then tries again
  */
-function keepHosted(name: string, host: Host, start: Start): () => Promise<Hosted> {
+function keepHosted(name: string, host: HostingTerminal, start: HostedStarter): () => Promise<Hosted> {
   const { signal, log } = host
   const ownDir = join(host.ownDir, name)
   const running = new Running()
@@ -77,7 +77,7 @@ function keepHosted(name: string, host: Host, start: Start): () => Promise<Hoste
 }
 
 /** It has no presence of its own: it runs whenever its host does, and no cashier can hand it a basket. */
-async function enrolled(host: Host, ownDir: string, running: Running): Promise<Terminal> {
+async function enrolled(host: HostingTerminal, ownDir: string, running: Running): Promise<Terminal> {
   const { connection, replica, clock, signal, terminalId: hostedBy } = host
   await mkdir(ownDir, { recursive: true, mode: 0o700 })
   const folder = { folder: `${hostname()}:${ownDir}`, folderId: hostedBy, hostedBy }

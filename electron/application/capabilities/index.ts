@@ -1,4 +1,4 @@
-import type { SecretKeeper } from '../../cluster/data-folder'
+import type { SecretStore } from '../../cluster/data-folder'
 import { accountsCapability } from '../../services/accounts'
 import { apiCapability, type OpenSites } from '../../services/api'
 import { audienceCapability, leftOrdersCapability } from '../../services/audience'
@@ -85,16 +85,16 @@ export const openOfflineServices = async (till: DoorOptions) => ({ door: await o
 export type OfflineServices = Awaited<ReturnType<typeof openOfflineServices>>
 
 /** What the application adds to its own terminal. */
-export interface Counter extends Terminal, OfflineServices {
+export interface CounterTerminal extends Terminal, OfflineServices {
   computer: Computer
   recovery: Recovery
   printers: SystemPrinters | undefined
-  secrets: SecretKeeper | undefined
+  secrets: SecretStore | undefined
   openSites: OpenSites
 }
 
 /** The counter, once it is up. */
-export type Services = Started<typeof floors, 'counter', Counter>
+export type Services = Started<typeof floors, 'counter', CounterTerminal>
 
 /** What a training has of it. */
 export type TrainingServices = Started<typeof floors, 'training', Terminal>

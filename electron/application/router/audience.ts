@@ -3,20 +3,20 @@ import { contract } from '#shared/contract/index'
 import { isRefusal, Refusal, type TakenPlace } from '#shared/contract/refusals'
 import type { Log } from '../../platform/logging/log'
 import type { Origin } from '../../services/audience/service'
-import type { Served } from '../../terminal/routes'
+import type { DomainRoutes } from '../../terminal/routes'
 import type { Services } from '../capabilities'
 import { type Base, createBase, type Implemented } from './base'
-import { openPage, type Page } from './page'
-import type { Pages } from './serve'
+import { openPage, type RouterPage } from './page'
+import type { PageRouter } from './serve'
 import { type RouterOptions, running } from './services'
 
-type Name = keyof typeof contract.audience
-type Method = (input: unknown, signal: AbortSignal | undefined) => unknown
-type Call = { input: unknown; context: Page; signal: AbortSignal | undefined }
+type KioskProcedureName = keyof typeof contract.audience
+type KioskMethod = (input: unknown, signal: AbortSignal | undefined) => unknown
+type KioskCall = { input: unknown; context: RouterPage; signal: AbortSignal | undefined }
 
 /** The compiler asks for a method for each procedure. None gets a user: the visit knows its own customer. */
-type Methods = {
-  [Own in Name]: Served<'audience', never>[Own] extends (...given: infer Given) => infer Said
+type KioskMethods = {
+  [Own in KioskProcedureName]: DomainRoutes<'audience', never>[Own] extends (...given: infer Given) => infer Said
     ? (
         ...given: Given extends [unknown, infer Input, infer Signal, unknown]
           ? [Input, Signal]
@@ -38,7 +38,7 @@ const unprompted: readonly string[] = [
   'inventory',
   'visit',
   'inbox',
-] satisfies Name[]
+] satisfies KioskProcedureName[]
 
 /** Passes each procedure on to the page's own visit. The loop cannot be typed name by name. */
 export function audienceRoutes(
@@ -47,16 +47,16 @@ export function audienceRoutes(
 ): Implemented<'audience'> {
   const builders = base.audience as unknown as Record<
     string,
-    { handler(serve: (call: Call) => unknown): unknown }
+    { handler(serve: (call: KioskCall) => unknown): unknown }
   >
   const procedures: Record<string, AnyContractProcedure> = contract.audience
   const routes = Object.keys(procedures).map(name => {
-    const serve = async ({ input, context: { guest, closed }, signal }: Call) => {
+    const serve = async ({ input, context: { guest, closed }, signal }: KioskCall) => {
       if (!guest) throw new Refusal('FORBIDDEN', { needs: 'customer' })
       const audience = await running(options).audience()
-      const methods: Methods = audience.visitOf(guest, closed, !unprompted.includes(name))
+      const methods: KioskMethods = audience.visitOf(guest, closed, !unprompted.includes(name))
       try {
-        return (await (methods[name as Name] as Method)(input, signal)) ?? {}
+        return (await (methods[name as KioskProcedureName] as KioskMethod)(input, signal)) ?? {}
       } catch (error) {
         throw discreet(error)
       }
@@ -67,7 +67,7 @@ export function audienceRoutes(
 }
 
 /** The pages of one device in the network. Their router has no other procedures than the audience's. */
-export function audiencePages(services: Services, log: Log): (guest: Origin) => Pages {
+export function audiencePages(services: Services, log: Log): (guest: Origin) => PageRouter {
   const options = { services: () => services }
   const router = { audience: audienceRoutes(createBase(options.services, log), options) }
   return guest => ({ router, openPage: () => openPage(() => {}, guest) })

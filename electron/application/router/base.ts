@@ -9,23 +9,23 @@ import { ClusterFailure } from '../../cluster/etcd/model'
 import type { Log } from '../../platform/logging/log'
 import { refusalOf } from '../../terminal/refusing'
 import type { Services } from '../capabilities'
-import type { Page } from './page'
+import type { RouterPage } from './page'
 import { isFeed } from './serve'
 
 /** The contract, ready to be implemented, with the user behind the page in each procedure's context. */
 export type Base = ImplementerInternalWithMiddlewares<
   typeof contract,
-  Page,
-  Page & { user: SessionUser | undefined }
+  RouterPage,
+  RouterPage & { user: SessionUser | undefined }
 >
 
 /** One domain's procedures, implemented. Named, because the inferred type is too long for a declaration file. */
-export type Implemented<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], Page>
+export type Implemented<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], RouterPage>
 
 /** The base of every procedure: checks the page's role and turns failures into the contract's errors. */
 export function createBase(services: () => Services | undefined, log: Log): Base {
   return implement(contract)
-    .$context<Page>()
+    .$context<RouterPage>()
     .use(async ({ context, next, procedure, path }) => {
       const needs = procedure['~orpc'].meta.needs
       const whoAsks = () => {
@@ -52,7 +52,7 @@ export function createBase(services: () => Services | undefined, log: Log): Base
     })
 }
 
-function denial(needs: RequiredRole, { guest }: Page, user: SessionUser | undefined): Refusal {
+function denial(needs: RequiredRole, { guest }: RouterPage, user: SessionUser | undefined): Refusal {
   if (!guest && !user) return new Refusal('NOT_SIGNED_IN', {})
   if (needs === 'audience') return new Refusal('FORBIDDEN', { needs: 'customer' })
   return new Refusal('FORBIDDEN', { needs: needs === 'anyone' || needs === 'signed-in' ? 'cashier' : needs })

@@ -3,7 +3,7 @@ import type { contract } from '#shared/contract/index'
 import { accessRoutes } from './access'
 import { audienceRoutes } from './audience'
 import { createBase } from './base'
-import type { Page } from './page'
+import type { RouterPage } from './page'
 import { withCapabilities } from './pass-on'
 import { rescueRoutes } from './rescue'
 import { type RouterOptions, running } from './services'
@@ -12,7 +12,7 @@ import { standstillRoutes } from './standstill'
 import { systemRoutes } from './system'
 import { trainingRoutes } from './training'
 
-export type { Practice, Standstill, Training } from './services'
+export type { Practice, StandstillService, Training } from './services'
 
 /** Everything a page may ask, implemented. */
 export function createRouter(options: RouterOptions): AppRouter {
@@ -31,4 +31,4 @@ export function createRouter(options: RouterOptions): AppRouter {
 }
 
 /** Named, because the inferred type is too long for a declaration file. */
-export type AppRouter = Router<typeof contract, Page>
+export type AppRouter = Router<typeof contract, RouterPage>

@@ -3,7 +3,7 @@ import type { PageContext } from './serve'
 import type { Practice } from './services'
 
 /** One page's connection. Procedures get shallow copies of it, so they all share the same `session` object. */
-export interface Page extends PageContext {
+export interface RouterPage extends PageContext {
   /** `practice` is set once the page has joined a training, and never unset. */
   readonly session: {
     token: string | undefined
@@ -17,8 +17,8 @@ export interface Page extends PageContext {
   readonly closed: AbortSignal
 }
 
-export function openPage(onClose: () => void, guest?: Origin): Page {
-  const session: Page['session'] = { token: undefined }
+export function openPage(onClose: () => void, guest?: Origin): RouterPage {
+  const session: RouterPage['session'] = { token: undefined }
   const closing = new AbortController()
   return {
     session,

@@ -11,18 +11,18 @@ import { needsNewerFormat } from '../../terminal/format-version'
 import type { Caller, Routes } from '../../terminal/routes'
 import type { OfflineServices } from '../capabilities'
 import { type Base, type Implemented, signedIn } from './base'
-import type { Page } from './page'
+import type { RouterPage } from './page'
 import { type RouterOptions, running } from './services'
 
-interface Call {
+interface ForwardedCall {
   input: Partial<Record<'approval' | 'orderId' | 'basketId' | 'eventId' | 'operationId', string>>
-  context: Page & { user: SessionUser | undefined }
+  context: RouterPage & { user: SessionUser | undefined }
   signal: AbortSignal | undefined
 }
 
 type ByName<T> = Record<string, T | undefined>
-type Builders = ByName<{ handler(serve: (call: Call) => unknown): unknown }>
-type Methods = ByName<(...given: unknown[]) => unknown>
+type Builders = ByName<{ handler(serve: (call: ForwardedCall) => unknown): unknown }>
+type ForwardedMethods = ByName<(...given: unknown[]) => unknown>
 
 /**
  * Adds all other domains of the contract to the router's `own`. Each of their procedures is passed on to the method of its
@@ -39,15 +39,15 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
     const procedures: Record<string, AnyContractProcedure> = contract[domain]
     const builders = base[domain] as unknown as Builders
     const served = Object.entries(procedures).map(([name, procedure]) => {
-      const serve = async (call: Call) => {
+      const serve = async (call: ForwardedCall) => {
         const training = call.context.session.practice?.services
         if (procedure['~orpc'].meta.isOfOfflineService && !training) {
-          const offlineServices = (await options.offlineServices()) as unknown as ByName<{ routes: Methods }>
+          const offlineServices = (await options.offlineServices()) as unknown as ByName<{ routes: ForwardedMethods }>
           return (
             (await offlineServices[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
           )
         }
-        const methods = ((training?.routes ?? routes()) as ByName<Methods>)[domain]
+        const methods = ((training?.routes ?? routes()) as ByName<ForwardedMethods>)[domain]
         // A training has only the capabilities of a counter.
         if (!methods) throw new Refusal('FORBIDDEN', { needs: 'manager' })
         if (call.input?.eventId) await (training ?? running(options)).replica.open([call.input.eventId])
@@ -72,7 +72,7 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
 }
 
 function argumentsOf(
-  { input, context }: Call,
+  { input, context }: ForwardedCall,
   { writes, step }: ProcedureMeta,
   approvals: Approvals,
 ): unknown[] {
@@ -90,7 +90,7 @@ function argumentsOf(
 function approverOf(
   user: SessionUser,
   step: StepName,
-  input: Call['input'],
+  input: ForwardedCall['input'],
   approvals: Approvals,
 ): Pick<Caller, 'approvedBy' | 'aloneBecause'> {
   if (mayCall('manager', user.role)) return { approvedBy: user.username }

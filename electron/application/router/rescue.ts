@@ -4,7 +4,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Restorer } from '../../services/backups/rescue'
 import type { StatusBoard } from '../../terminal/status'
 import { type Base, type Implemented, signedInAs } from './base'
-import type { Page } from './page'
+import type { RouterPage } from './page'
 import { type RouterOptions, running } from './services'
 import { isUnlocked } from './standstill'
 
@@ -24,7 +24,7 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     return {}
   }
   /** Where nobody can sign in, anybody at the till may restore. */
-  const restorer = async (context: Page & { user: SessionUser | undefined }): Promise<Restorer> => {
+  const restorer = async (context: RouterPage & { user: SessionUser | undefined }): Promise<Restorer> => {
     if (options.rescue()) return rescue()
     if (isUnlocked(context, options)) return options.standstill.restorer()
     const { backups, welcome } = running(options)

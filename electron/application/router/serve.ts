@@ -18,7 +18,7 @@ export interface PagePort {
 }
 
 /** The router, and the context that it keeps for each connected page. */
-export interface Pages {
+export interface PageRouter {
   router: AnyRouter
   /** @param drop ends the connection of the page */
   openPage(drop: () => void): PageContext
@@ -32,7 +32,7 @@ export interface PageContext {
  * Serves the router to any number of pages, over any transport. A page that sends an unreadable message loses its
  * connection. Every other message gets an answer, and every feed ends with its connection.
  */
-export function servePages(pages: Pages, log: Log): (port: PagePort) => void {
+export function servePages(pages: PageRouter, log: Log): (port: PagePort) => void {
   const handler = new RPCHandler(pages.router, {
     clientInterceptors: [
       async ({ next, path, signal }) => {

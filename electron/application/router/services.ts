@@ -1,13 +1,13 @@
 import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
-import type { Prepared } from '#shared/training/contract'
-import type { Sheet } from '#shared/training/sheet'
+import type { PreparedTraining } from '#shared/training/contract'
+import type { TrainingSheet } from '#shared/training/sheet'
 import type { NodeAgent } from '../../cluster/node-agent'
-import type { Told } from '../../data/replica'
+import type { ObservableState } from '../../data/replica'
 import type { Log } from '../../platform/logging/log'
 import type { Rescue, Restorer } from '../../services/backups/rescue'
 import type { SavedPacks } from '../../services/packs'
-import type { Access } from '../../services/tills/access'
+import type { TillAccessService } from '../../services/tills/access'
 import type { StatusBoard } from '../../terminal/status'
 import type { OfflineServices, Services, TrainingServices } from '../capabilities'
 
@@ -15,19 +15,19 @@ import type { OfflineServices, Services, TrainingServices } from '../capabilitie
 export interface Practice {
   readonly status: StatusBoard
   readonly services: TrainingServices
-  sheetOf(username: string): Told<Sheet>
+  sheetOf(username: string): ObservableState<TrainingSheet>
 }
 
 /** Starts and ends this till's `Practice`. A window is known by the signal that aborts when its connection ends. */
 export interface Training {
-  prepare(real: Services, username: string): Promise<Prepared>
+  prepare(real: Services, username: string): Promise<PreparedTraining>
   /** @returns undefined if that training is over */
   join(trainingId: string, username: string, closed: AbortSignal): Practice | undefined
   leave(closed: AbortSignal): void
 }
 
 /** What works while the venue's other computers do not answer, and nobody can sign in. */
-export interface Standstill {
+export interface StandstillService {
   nodeAgent(): NodeAgent | undefined
   topology(): Topology
   /** @throws Refusal `COMPUTERS_REFUSED`, `SIGN_IN_PAUSED` */
@@ -38,10 +38,10 @@ export interface Standstill {
 }
 
 export interface RouterOptions {
-  readonly standstill: Standstill
+  readonly standstill: StandstillService
   readonly training: Training
   readonly status: StatusBoard
-  readonly access: Access
+  readonly access: TillAccessService
   /** Undefined while the terminal is coming up: most procedures then refuse with `STARTING`. */
   services(): Services | undefined
   offlineServices(): Promise<OfflineServices>

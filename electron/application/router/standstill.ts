@@ -5,18 +5,18 @@ import { Refusal } from '#shared/contract/refusals'
 import { isDown } from '#shared/packs/pack'
 import { requireNodeAgent } from '../../cluster/node-agent'
 import { type Base, type Implemented, signedInAs } from './base'
-import type { Page } from './page'
+import type { RouterPage } from './page'
 import type { RouterOptions } from './services'
 
 const unlockedForMs = 15 * 60_000
 /** The venue is put together from the node agent, the replica and the status, each of which may not exist yet. */
 const lookEveryMs = 300
 
-const managerAt = ({ session: { unlocked } }: Page) =>
+const managerAt = ({ session: { unlocked } }: RouterPage) =>
   unlocked && performance.now() < unlocked.until ? unlocked.username : undefined
 
 /** Whether selling is stopped, and a manager has given her password on this page. */
-export const isUnlocked = (page: Page, { standstill }: RouterOptions): boolean =>
+export const isUnlocked = (page: RouterPage, { standstill }: RouterOptions): boolean =>
   managerAt(page) !== undefined && standstill.topology().stop !== undefined
 
 export function standstillRoutes(base: Base, options: RouterOptions): Implemented<'standstill'> {

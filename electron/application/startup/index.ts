@@ -3,9 +3,9 @@ import { accessInUse, putVenueAside } from '../../cluster/data-folder'
 import type { StatusBoard } from '../../terminal/status'
 import type { TillOrders } from '../../terminal/till-orders'
 import { type AppRouter, createRouter } from '../router'
-import { openPage, type Page } from '../router/page'
+import { openPage, type RouterPage } from '../router/page'
 import { running } from '../router/services'
-import { beginLife, type Life } from './life'
+import { beginLife, type AppLifecycle } from './life'
 import type { AppOptions } from './options'
 
 export type { SystemPrinters } from '../../services/paper/system/host'
@@ -17,7 +17,7 @@ export type { AppOptions } from './options'
 export interface App extends TillOrders {
   readonly router: AppRouter
   /** @param drop closes the page's connection when the terminal restarts; the page then reconnects */
-  openPage(drop?: () => void): Page
+  openPage(drop?: () => void): RouterPage
   afterLastWindow: StatusBoard['afterLastWindow']
   askBeforeClosing: StatusBoard['askBeforeClosing']
   /** Resolves when a person has confirmed that the application must end, or an update needs a restart. */
@@ -43,7 +43,7 @@ export function createApp(options: AppOptions): App {
     wantEnd = how => setTimeout(resolve, answerMs, how)
   })
   const restart = () => wantEnd('restart')
-  const begin = (given: AppOptions): Life =>
+  const begin = (given: AppOptions): AppLifecycle =>
     beginLife({
       ...given,
       restart,
@@ -87,7 +87,7 @@ export function createApp(options: AppOptions): App {
     for (const drop of [...pages]) drop()
   }
   /** Waits for `wanted` across restarts: if it fails because the terminal restarted, waits for it in the new life. */
-  const ofLasting = async <T>(wanted: (life: Life) => Promise<T>): Promise<T> => {
+  const ofLasting = async <T>(wanted: (life: AppLifecycle) => Promise<T>): Promise<T> => {
     const begun = life
     try {
       return await wanted(begun)

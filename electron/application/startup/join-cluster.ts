@@ -11,7 +11,7 @@ import { mkdir } from '../../platform/os/file-system'
 import { chooseOwnDir, onAnotherVenue, openRecovery, type Recovery } from '../../services/backups'
 import { answerIntegrityChecks } from '../../services/cluster/integrity-check/answering'
 import { resumeIfRoom } from '../../services/cluster/room'
-import type { Access } from '../../services/tills/access'
+import type { TillAccessService } from '../../services/tills/access'
 import { createAuditLog } from '../../terminal/audit-log'
 import type { Terminal } from '../../terminal/capability'
 import { enrol, stayEnrolled } from '../../terminal/enrol'
@@ -29,7 +29,7 @@ export interface TerminalOptions extends AppOptions {
   cluster: FoundCluster
   clock: Clock
   status: StatusBoard
-  access: Access
+  access: TillAccessService
   /** Aborts when the terminal is closed. */
   signal: AbortSignal
   /** Absent in a training, whose venue nobody replaces. */

@@ -3,14 +3,14 @@ import { LocalClusterFailure, type LocalClusterReason } from '../../cluster/etcd
 import { systemClock } from '../../platform/clock'
 import { cliCommand } from '../../platform/installation'
 import type { Rescue } from '../../services/backups/rescue'
-import type { Access } from '../../services/tills/access'
+import type { TillAccessService } from '../../services/tills/access'
 import type { Computer } from '../../terminal/computer'
 import type { Home } from '../../terminal/home'
 import { unlessAborted } from '../../terminal/patience'
 import { Running } from '../../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../../terminal/status'
 import type { Services } from '../capabilities'
-import type { Standstill, Training } from '../router'
+import type { StandstillService, Training } from '../router'
 import { findCluster, loadClient } from './find-cluster'
 import { type KeptOfflineServices, keepOfflineServices } from './keep-offline-services'
 import { openAccess } from './open-access'
@@ -19,11 +19,11 @@ import type { AppOptions } from './options'
 import { createTraining } from './training'
 
 /** A terminal from its start until it ends, or is started again on another cluster. */
-export interface Life {
+export interface AppLifecycle {
   readonly status: StatusBoard
-  readonly access: Access
+  readonly access: TillAccessService
   readonly training: Training
-  readonly standstill: Standstill
+  readonly standstill: StandstillService
   readonly offlineServices: KeptOfflineServices
   /** Undefined while the terminal starts. */
   services(): Services | undefined
@@ -49,7 +49,7 @@ function loadAhead(): void {
   void Promise.allSettled([loadClient(), loadTerminal()])
 }
 
-export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'startAgain'>): Life {
+export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'startAgain'>): AppLifecycle {
   const { clock = systemClock, onCluster = () => {}, log } = options
   const running = new Running()
   const status = running.add(createStatusBoard(clock))

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { fileSecrets, keptIn, readAccess, removeAccess, writeAccess } from '../../cluster/data-folder'
 import type { NodeAgent } from '../../cluster/node-agent'
 import { defaultNamespace } from '../../data/keyspace'
-import { type Access, createAccess } from '../../services/tills/access'
+import { type TillAccessService, createAccess } from '../../services/tills/access'
 import type { Services } from '../capabilities'
 import type { AppOptions } from './options'
 
@@ -15,7 +15,7 @@ export function openAccess(
   options: AppOptions,
   services: () => Services | undefined,
   ownNodeAgent = (): NodeAgent | undefined => undefined,
-): Access {
+): TillAccessService {
   const { dataDir, folder = '', secrets = fileSecrets, log } = options
   const { endpoints = [], namespace = defaultNamespace, credentials, hosts, keeper } = options
   const ownDir = join(dataDir, folder)

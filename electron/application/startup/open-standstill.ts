@@ -1,16 +1,16 @@
 import { keptIn } from '../../cluster/data-folder'
 import type { Clock } from '../../platform/clock'
 import type { Restorer } from '../../services/backups/rescue'
-import { topologyOf, type Whereabouts } from '../../services/computers/topology'
+import { topologyOf, type ComputerContext } from '../../services/computers/topology'
 import { addressNear } from '../../services/tills/invitations/own-addresses'
 import type { Home } from '../../terminal/home'
 import type { Running } from '../../terminal/running'
 import type { StatusBoard } from '../../terminal/status'
 import type { Services } from '../capabilities'
-import type { Standstill } from '../router'
+import type { StandstillService } from '../router'
 import type { AppOptions } from './options'
 
-interface Parts {
+interface StandstillDependencies {
   /** Undefined until the cluster is found. */
   home(): Home | undefined
   services(): Services | undefined
@@ -22,13 +22,13 @@ interface Parts {
 /** What works at a till while its venue does not answer. Most of it is loaded only when somebody needs it. */
 export function openStandstill(
   options: AppOptions,
-  { home, services, status, clock, running }: Parts,
-): Standstill {
+  { home, services, status, clock, running }: StandstillDependencies,
+): StandstillService {
   const nodeAgent = () => home()?.nodeAgent
   let restorer: Promise<Restorer> | undefined
-  let check: Promise<Standstill['checkManager']> | undefined
+  let check: Promise<StandstillService['checkManager']> | undefined
 
-  function whereabouts(): Whereabouts {
+  function whereabouts(): ComputerContext {
     const { phase, nodes, nodesAt } = status.current
     const up = services()
     const isRevoked = up !== undefined || nodes.some(({ cause }) => cause?.code === 'shut-out')

@@ -1,4 +1,4 @@
-import type { SecretKeeper } from '../../cluster/data-folder'
+import type { SecretStore } from '../../cluster/data-folder'
 import type { ClusterAccess } from '../../cluster/etcd/access/model'
 import type { Clock } from '../../platform/clock'
 import type { Log } from '../../platform/logging/log'
@@ -11,7 +11,7 @@ export interface AppOptions extends Partial<ClusterAccess> {
   /** The subfolder of `dataDir` with the terminal's files for this cluster. Default: the data folder itself. */
   folder?: string | undefined
   /** Protects the cluster password that an admin saves on this till. */
-  secrets?: SecretKeeper | undefined
+  secrets?: SecretStore | undefined
   /** The printers that the system lists, where the host can print on them. */
   printers?: SystemPrinters | undefined
   /** Fill an empty cluster with the demo venue. */

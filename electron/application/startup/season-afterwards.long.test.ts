@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { bringInParts } from '#shared/imports/in-parts'
 import { booksOf, step } from '../../tools/testing/restored-trade'
 import { dayMs, missingAt, startRestoringVenue, untilRecovered } from '../../tools/testing/restoring-venue'
@@ -10,7 +10,7 @@ import { cash } from '../../tools/testing/terminal'
 const [old, next] = [datesOf('old'), datesOf('next')]
 
 const entries = [0, 1].map(
-  (slot): Entry<'tickets'> => ({
+  (slot): ImportEntry<'tickets'> => ({
     order: {
       key: `K${slot}`,
       number: `K${slot}`,

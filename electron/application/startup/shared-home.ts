@@ -1,7 +1,7 @@
 import { resizeCluster } from '../../cluster/etcd/local'
 import { followNodeAgent, foundVenue, type Joined, type NodeAgent } from '../../cluster/node-agent'
 import { instantOf } from '../../platform/clock'
-import type { Access } from '../../services/tills/access'
+import type { TillAccessService } from '../../services/tills/access'
 import type { Terminal } from '../../terminal/capability'
 import { takeTurn } from '../../terminal/cluster-turn'
 import type { Running } from '../../terminal/running'
@@ -9,7 +9,7 @@ import { statesOf } from '../../terminal/states'
 import type { FoundCluster } from './find-cluster'
 import type { AppOptions } from './options'
 
-type Options = AppOptions & { cluster: FoundCluster; access: Access; signal: AbortSignal }
+type SharedHomeOptions = AppOptions & { cluster: FoundCluster; access: TillAccessService; signal: AbortSignal }
 
 /** The first computer's node is back long before this. */
 const sellsWithinMs = 30_000
@@ -19,12 +19,12 @@ export async function untilSelling(nodeAgent: NodeAgent, signal: AbortSignal): P
 }
 
 /** Keeps the till's endpoints those of the voters, with the leader's first. */
-export async function followVoters(nodeAgent: NodeAgent, { access, signal }: Options): Promise<void> {
+export async function followVoters(nodeAgent: NodeAgent, { access, signal }: SharedHomeOptions): Promise<void> {
   for await (const { endpoints } of statesOf(nodeAgent, signal)) access.followVoters(endpoints)
 }
 
 /** Makes a till that sells one of its venue's computers. Its pages, sessions and baskets stay. */
-export async function moveIn(joined: Joined, options: Options, running: Running): Promise<NodeAgent> {
+export async function moveIn(joined: Joined, options: SharedHomeOptions, running: Running): Promise<NodeAgent> {
   const { cluster, access } = options
   const nodeAgent = await access.share(joined, async () => {
     const nodeAgent = await followNodeAgent({ ...options, keeper: joined.keeper, stays: options.hasWindow })
@@ -45,7 +45,7 @@ export async function moveIn(joined: Joined, options: Options, running: Running)
 }
 
 /** Shrinks this computer's nodes to one, and hands that to a node agent. @throws Refusal `CLUSTER_BUSY` */
-export async function shareVenue(username: string, terminal: Terminal, options: Options): Promise<NodeAgent> {
+export async function shareVenue(username: string, terminal: Terminal, options: SharedHomeOptions): Promise<NodeAgent> {
   const { connection, replica, terminalId, clock, running } = terminal
   const { nodes } = options.cluster
   if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')

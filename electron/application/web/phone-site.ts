@@ -8,7 +8,7 @@ import { listen } from '../../services/api/server/listen'
 import type { Door, DoorOptions } from '../../services/door'
 import { toOrpc } from '../router/base'
 import { servePages } from '../router/serve'
-import type { Access } from './serving/access'
+import type { WebAccessGuard } from './serving/access'
 import { keepAlive } from './serving/keep-alive'
 import type { PageFiles } from './serving/page-files'
 import { serveFiles } from './serving/serve-files'
@@ -44,7 +44,7 @@ function ushersRouter(routes: Door['routes'], log: Log) {
 
 function phoneSite(routes: Door['routes'], code: string, files: PageFiles | undefined, log: Log): Site {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
-  const access: Access = {
+  const access: WebAccessGuard = {
     toFiles: () => undefined,
     // Comparing hashes takes no longer for a guess that is nearly right.
     toSocket: (_, token) =>

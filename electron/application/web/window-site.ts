@@ -6,7 +6,7 @@ import type { Services } from '../capabilities'
 import { audiencePages } from '../router/audience'
 import { servePages } from '../router/serve'
 import { deviceAddress } from './device-address'
-import type { Access } from './serving/access'
+import type { WebAccessGuard } from './serving/access'
 import { keepAlive } from './serving/keep-alive'
 import { forAudience, type PageFiles } from './serving/page-files'
 import { serveFiles } from './serving/serve-files'
@@ -23,7 +23,7 @@ const isOwnPage = ({ host, origin }: IncomingHttpHeaders) =>
   origin === `http://${host}` || origin === `https://${host}`
 
 /** Whoever reaches the server may look. Only the window's own page may connect, and no page of another site. */
-const access: Access = {
+const access: WebAccessGuard = {
   toFiles: () => undefined,
   toSocket: headers => (isOwnPage(headers) ? undefined : 'wrong-origin'),
   proofFor: () => undefined,

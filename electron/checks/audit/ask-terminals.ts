@@ -5,7 +5,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd, type StoredShown } from '../../data/keyspace'
 import type { Log } from '../../platform/logging/log'
 import { gather } from './gather'
-import type { Violation } from './rule'
+import type { AuditViolation } from './rule'
 import { terminalCounts } from './rules/terminal-counts'
 
 /** The keys of a proof that crashed expire after this time. */
@@ -24,7 +24,7 @@ export interface ShownEverywhere {
 /** @param violations what the audit of that revision found */
 export function compared(
   { shown, silent }: ShownEverywhere,
-  violations: readonly Violation[],
+  violations: readonly AuditViolation[],
 ): ComparedTerminals {
   const miscounted = new Set(
     violations.flatMap(({ rule, keys }) => (rule === terminalCounts.name ? keys : [])),

@@ -6,7 +6,7 @@ import { put, remove } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { loadDemo } from '../../services/demo/venue'
 import { heldBack, seatedArea } from '../../services/events/seated-area'
-import { type Business, copyOf, openBusiness, type Stored } from '../../tools/testing/corruptions/business'
+import { type Business, copyOf, openBusiness, type StoredKeyValues } from '../../tools/testing/corruptions/business'
 import { corruptChain } from '../../tools/testing/corruptions/corrupt-chain'
 import { corruptDrawers, harmlessToDrawers } from '../../tools/testing/corruptions/corrupt-drawers'
 import { corruptGoods } from '../../tools/testing/corruptions/corrupt-goods'
@@ -42,9 +42,9 @@ beforeAll(async () => {
   business = await openBusiness(await workerCluster())
   withDrawers = await openDrawerBusiness(await workerCluster())
 })
-const copy = async (of: Stored = business) => copyOf(of, await workerCluster())
+const copy = async (of: StoredKeyValues = business) => copyOf(of, await workerCluster())
 
-async function expectFound(of: Stored, { plant, found }: Corruption): Promise<void> {
+async function expectFound(of: StoredKeyValues, { plant, found }: Corruption): Promise<void> {
   const { connection, leaseId } = await copy(of)
   const success = typeof plant === 'function' ? await plant({ connection, leaseId }) : plant
   await connection.txn({ compare: [], success })

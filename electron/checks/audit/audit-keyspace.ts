@@ -6,7 +6,7 @@ import { findLeasesOver } from './leases-over'
 import { readingInto } from './reading'
 import { type Facts, noFacts } from './reading/facts'
 import { leftOpenOf } from './reading/restore-notes'
-import { type Violation, violationsOf } from './rule'
+import { type AuditViolation, violationsOf } from './rule'
 import { keyspaceRules } from './rules'
 
 /** What an audit found. */
@@ -27,7 +27,7 @@ export interface AuditResult {
   purchases: number
   /** Payments less refunds of all sold orders, by currency, in minor units. The reports show the same sums. */
   kept: Record<string, number>
-  violations: Violation[]
+  violations: AuditViolation[]
   /** `populate` runs or was stopped, which explains violations among its orders. */
   isHalfFilled?: boolean
   /** Absent for a backup: the cluster that it is tried in is new to every till. */
@@ -60,7 +60,7 @@ export async function auditKeyspace(
   // Every kind of key sorts before '~'.
   const all = options.onProgress && (await connection.range('', '~', { revision, countOnly: true }))
   const facts: Facts = { ...noFacts(), shown: options.shown ?? [] }
-  const violations: Violation[] = []
+  const violations: AuditViolation[] = []
   const read = readingInto(facts)
   let keys = 0
   let isHalfFilled = false

@@ -19,7 +19,7 @@ export interface BackupToCheck {
   isNew?: boolean
 }
 
-type Checked = AuditResult & { house: VenueInBackup }
+type BackupAuditResult = AuditResult & { house: VenueInBackup }
 
 /**
  * Restores a backup into a temporary cluster and audits it. The result's `revision` is the backup's revision.
@@ -29,14 +29,14 @@ export async function checkBackup(
   { path, isNew, ...how }: BackupToCheck,
   log: Log,
   pace: AuditPace = {},
-): Promise<Checked> {
-  const check = async (copy: Connection): Promise<Checked> => ({
+): Promise<BackupAuditResult> {
+  const check = async (copy: Connection): Promise<BackupAuditResult> => ({
     ...(await auditKeyspace(copy, pace)),
     leftOpen: undefined,
     house: await readVenueInBackup(copy),
   })
   const options = { ...how, log }
-  const first = await withRestored<Checked | number>(path, options, async copy =>
+  const first = await withRestored<BackupAuditResult | number>(path, options, async copy =>
     isNew && (await copy.get(keyspace.config.erased.key())) ? saveWithoutPast(copy, path) : check(copy),
   )
   if (typeof first !== 'number') return first

@@ -8,7 +8,7 @@ import type { AuditRecord } from '../../data/keyspace'
 const shownBy = {
   numbers: (record: AuditRecord) => record.numbers !== undefined,
 }
-type Name = keyof typeof shownBy
+type EvidenceName = keyof typeof shownBy
 
 export class Evidence {
   /**
@@ -28,7 +28,7 @@ export class Evidence {
   }
 
   /** Whether what the terminal wrote at `revision` must have this evidence. */
-  isDue(name: Name, terminalId: string, revision: number): boolean {
+  isDue(name: EvidenceName, terminalId: string, revision: number): boolean {
     return revision >= (this.#since.get(`${name} ${terminalId}`) ?? 0)
   }
 }

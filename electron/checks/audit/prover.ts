@@ -12,7 +12,7 @@ export interface IntegrityCheckPlan extends ClusterAccess {
   namespace: string
 }
 
-export type FromProver =
+export type IntegrityWorkerMessage =
   | { type: 'progress'; done: number; total: number }
   | { type: 'proved'; result: IntegrityCheckResult }
   | { type: 'failed' }
@@ -30,7 +30,7 @@ async function begin(plan: IntegrityCheckPlan): Promise<void> {
   }
 }
 
-const tell = workFor<IntegrityCheckPlan, FromProver>(
+const tell = workFor<IntegrityCheckPlan, IntegrityWorkerMessage>(
   plan => void begin(plan),
   async () => {},
 )

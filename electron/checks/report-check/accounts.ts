@@ -4,10 +4,10 @@ import type { Settlement } from '#shared/drawers/settlement'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { type Account, owedAccounts } from '#shared/reports/accounts'
 import type { ClosedMonth } from '../../data/keyspace'
-import { bookedAs, bookedEntries, type Dated, rateOf, wasPaid } from './entries'
+import { bookedAs, bookedEntries, type EntryTime, rateOf, wasPaid } from './entries'
 import { goodsEntries, withoutGoods } from './goods'
 import { paidBackIn } from './money'
-import { addTo, type Figures } from './reported'
+import { addTo, type ReportedFigures } from './reported'
 
 /*
  * The second report check's accounts. The booking lines are transfers from one account to another; here each account is
@@ -28,21 +28,21 @@ export interface VenueAccounts {
 }
 
 /** A debit is above zero. `rate` is that of the tax in the amount. */
-type Line = [day: string, account: Account, minor: number, rate?: number]
-type DayOf = (dated: Dated) => string
+type AccountPosting = [day: string, account: Account, minor: number, rate?: number]
+type AccountingDayResolver = (dated: EntryTime) => string
 
 /** The balance of each account, day and rate, and what is owed; with `until`, only what was owed after that day. */
 export function accountFigures(
   orders: readonly Order[],
   venue: VenueAccounts,
-  { currency, dayOf, until }: { currency: string; dayOf: DayOf; until: string | undefined },
-): Figures {
+  { currency, dayOf, until }: { currency: string; dayOf: AccountingDayResolver; until: string | undefined },
+): ReportedFigures {
   const lines = [
     ...orders.flatMap(order => [...moneyLines(order, dayOf), ...soldLines(order, venue, dayOf)]),
     ...venueLines(venue, currency, dayOf),
     ...countLines(orders, venue, currency, dayOf),
   ]
-  const figures: Figures = new Map()
+  const figures: ReportedFigures = new Map()
   for (const account of owedAccounts) addTo(figures, 'owed', account, { amount: 0 })
   for (const [day, account, amount, rate] of withClosed(lines, venue, currency)) {
     for (const report of until ? [] : (['bookings', 'journal'] as const))
@@ -54,7 +54,7 @@ export function accountFigures(
 }
 
 /** Closed months keep what was stored for them. The day after them gets the rest of what happened until then. */
-function withClosed(lines: Line[], { closedMonths }: VenueAccounts, currency: string): Line[] {
+function withClosed(lines: AccountPosting[], { closedMonths }: VenueAccounts, currency: string): AccountPosting[] {
   const last = closedMonths.at(-1)
   if (!last) return lines
   const next = new Date(`${last.month}-01`)
@@ -62,11 +62,11 @@ function withClosed(lines: Line[], { closedMonths }: VenueAccounts, currency: st
   const firstOpen = next.toISOString().slice(0, 10)
   const stored = closedMonths
     .flatMap(({ books }) => books.filter(own => own.report === 'journal' && own.currency === currency))
-    .flatMap(({ rows }) => rows.map(([day, account, rate, minor]) => [day, account, minor, rate] as Line))
+    .flatMap(({ rows }) => rows.map(([day, account, rate, minor]) => [day, account, minor, rate] as AccountPosting))
   return [
     ...stored,
-    ...stored.map(([, account, minor, ...rate]): Line => [firstOpen, account, -minor, ...rate]),
-    ...lines.map(([day, ...rest]): Line => [day < firstOpen ? firstOpen : day, ...rest]),
+    ...stored.map(([, account, minor, ...rate]): AccountPosting => [firstOpen, account, -minor, ...rate]),
+    ...lines.map(([day, ...rest]): AccountPosting => [day < firstOpen ? firstOpen : day, ...rest]),
   ]
 }
 
@@ -80,15 +80,15 @@ const ofMethod: Record<string, Account> = {
 }
 
 /** Money as it came and went, the deposits that the venue holds, and what it has to give back. */
-function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
-  const moved = (day: string, method: string, minor: number, roundingMinor = 0): Line[] => [
+function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<AccountPosting> {
+  const moved = (day: string, method: string, minor: number, roundingMinor = 0): AccountPosting[] => [
     [day, ofMethod[method] ?? 'otherMoney', minor + roundingMinor],
     [day, 'rounding', -roundingMinor],
   ]
   const soldOn = dayOf(bookedAs(order, order.settledAt ?? order.startedAt))
-  const held = (day: string, minor: number): Line[] => [
+  const held = (day: string, minor: number): AccountPosting[] => [
     [day, 'deposits', -minor],
-    ...(wasPaid(order) ? [[soldOn, 'deposits', minor] satisfies Line] : []),
+    ...(wasPaid(order) ? [[soldOn, 'deposits', minor] satisfies AccountPosting] : []),
   ]
   for (const payment of order.payments) {
     const { method, status, amountMinor, roundingMinor, isDeposit } = payment
@@ -99,7 +99,7 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
     else if (status !== 'captured' || !wasPaid(order)) yield [day, 'dueBack', -amountMinor]
     if (status !== 'refunded') continue
     const backOn = dayOf(paidBackIn(payment, order.steps ?? []) ?? payment)
-    yield* [...moved(backOn, method, -amountMinor), [backOn, 'dueBack', amountMinor] satisfies Line]
+    yield* [...moved(backOn, method, -amountMinor), [backOn, 'dueBack', amountMinor] satisfies AccountPosting]
   }
   for (const refund of order.refunds) {
     const { method, status, amountMinor, roundingMinor = 0, isDeposit, at, dueSince = at } = refund
@@ -113,7 +113,7 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
 }
 
 /** What was sold. A ticket is owed at the price that it was sold for, until it leaves or is performed. */
-function* soldLines(order: Order, { starts }: VenueAccounts, dayOf: DayOf): Generator<Line> {
+function* soldLines(order: Order, { starts }: VenueAccounts, dayOf: AccountingDayResolver): Generator<AccountPosting> {
   if (!wasPaid(order)) return
   const soldFor = new Map<TicketLine, number>()
   for (const { line, tickets, kept, fee, ...dated } of bookedEntries(withoutGoods(order))) {
@@ -143,7 +143,7 @@ const outside: Partial<Record<Movement['kind'], Account>> = {
 }
 const ofDrawer = ({ drawer }: { drawer: number }): Account => (drawer === 0 ? 'safe' : 'cash')
 
-function* venueLines(venue: VenueAccounts, currency: string, dayOf: DayOf): Generator<Line> {
+function* venueLines(venue: VenueAccounts, currency: string, dayOf: AccountingDayResolver): Generator<AccountPosting> {
   const isOurs = (item: { currency: string }) => item.currency === currency
   for (const { day, kind, from, to, amountMinor } of venue.movements.filter(isOurs)) {
     const beyond = outside[kind] ?? 'differences'
@@ -166,10 +166,10 @@ function* countLines(
   orders: readonly Order[],
   venue: VenueAccounts,
   currency: string,
-  dayOf: DayOf,
-): Generator<Line> {
+  dayOf: AccountingDayResolver,
+): Generator<AccountPosting> {
   const inShift = new Map<number | undefined, number>()
-  const add = (shift: Dated['shift'], minor: number) =>
+  const add = (shift: EntryTime['shift'], minor: number) =>
     inShift.set(shift?.number, (inShift.get(shift?.number) ?? 0) + minor)
   for (const { from, to, amountMinor } of venue.movements.filter(movement => movement.currency === currency)) {
     add(from, -amountMinor)

@@ -3,10 +3,10 @@ import type { Order } from '#shared/orders/order'
 import type { User } from '../../data/keyspace'
 import { ticketEntries, wasPaid } from './entries'
 import { withoutGoods } from './goods'
-import { addTo, type Figures } from './reported'
+import { addTo, type ReportedFigures } from './reported'
 
 /** Who can come, and to what. */
-interface Audience {
+interface CustomerReportData {
   users: readonly User[]
   performances: readonly Event[]
 }
@@ -17,10 +17,10 @@ interface Audience {
  */
 export function audienceFigures(
   orders: readonly Order[],
-  { users, performances }: Audience,
+  { users, performances }: CustomerReportData,
   currency: string,
-): Figures {
-  const figures: Figures = new Map()
+): ReportedFigures {
+  const figures: ReportedFigures = new Map()
   const owners = ownersAmong(users)
   const held = new Map<string, Map<string, number>>()
   for (const order of orders.filter(wasPaid)) {

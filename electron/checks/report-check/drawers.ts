@@ -27,11 +27,11 @@ export interface CashFigure {
   right: number
 }
 
-type Add = (side: 'says' | 'right', figure: Omit<CashFigure, 'says' | 'right'>, minor: number) => void
+type AddCashFigure = (side: 'says' | 'right', figure: Omit<CashFigure, 'says' | 'right'>, minor: number) => void
 
 export function cashFigures(cash: Cash): CashFigure[] {
   const figures = new Map<string, CashFigure>()
-  const add: Add = (side, figure, minor) => {
+  const add: AddCashFigure = (side, figure, minor) => {
     const name = [figure.currency, figure.row, figure.column].join('\t')
     const both = figures.get(name) ?? { ...figure, says: 0, right: 0 }
     both[side] += minor
@@ -43,7 +43,7 @@ export function cashFigures(cash: Cash): CashFigure[] {
 }
 
 /** Each closed shift's money by method, and the cash that its drawer should hold. */
-function addZReports({ orders, movements, closings }: Cash, add: Add): void {
+function addZReports({ orders, movements, closings }: Cash, add: AddCashFigure): void {
   const rows = new Map(closings.map(({ shift, z }) => [shift.number, `Z ${z}`]))
   const book = (
     side: 'says' | 'right',
@@ -79,7 +79,7 @@ function addZReports({ orders, movements, closings }: Cash, add: Add): void {
  * For each drawer and day: its floats are its last rests and what the safe added, and its counted cash either stayed as
  * its rest or went to the safe.
  */
-function addFloats({ movements, closings, drawers }: Cash, add: Add): void {
+function addFloats({ movements, closings, drawers }: Cash, add: AddCashFigure): void {
   const book = (
     side: 'says' | 'right',
     { drawer, day }: Pick<ShiftMark, 'drawer' | 'day'>,

@@ -7,13 +7,13 @@ import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
  */
 
 /** When something was done. In a shift, it belongs to that shift's business day. */
-export interface Dated {
+export interface EntryTime {
   at: string
   shift?: ShiftMark | undefined
 }
 
 /** When something was booked, and to whom. */
-export interface Booked extends Dated {
+export interface Booked extends EntryTime {
   seller: string
   till: string
 }

@@ -5,7 +5,7 @@ import type { ReportName } from '#shared/reports/reports'
 import {
   type Booked,
   bookedAs,
-  type Dated,
+  type EntryTime,
   paidOutAs,
   rateOf,
   type TicketEntry,
@@ -15,16 +15,16 @@ import {
 } from './entries'
 import { depositEntries, goodsEntries, withoutGoods } from './goods'
 import { receivedEntries } from './received'
-import { addTo, type Figures } from './reported'
+import { addTo, type ReportedFigures } from './reported'
 
-type Amounts = Record<string, number>
+type ColumnAmounts = Record<string, number>
 
-interface Books {
+interface ExpectedFigures {
   /** Adds to a row; with `dated`, only if that is on the day that is asked for. */
-  add(report: ReportName, row: string, amounts: Amounts, dated?: Dated): void
+  add(report: ReportName, row: string, amounts: ColumnAmounts, dated?: EntryTime): void
   /** Adds to every report that groups whole orders. */
-  book(order: Order, booked: Booked, amounts: Amounts): void
-  when(dated: Dated): VenueMoment
+  book(order: Order, booked: Booked, amounts: ColumnAmounts): void
+  when(dated: EntryTime): VenueMoment
 }
 
 const nameOfDay = remembering(day => new Date(day * 86_400_000).toISOString().slice(0, 10))
@@ -39,18 +39,18 @@ export function figuresOf(
   orders: readonly Order[],
   momentOf: (at: number) => VenueMoment,
   day?: string,
-): Figures {
-  const figures: Figures = new Map()
-  const when: Books['when'] = ({ at, shift }) => {
+): ReportedFigures {
+  const figures: ReportedFigures = new Map()
+  const when: ExpectedFigures['when'] = ({ at, shift }) => {
     const moment = momentOf(Date.parse(at))
     if (!shift) return moment
     const midnight = new Date(shift.day)
     return { ...moment, day: midnight.getTime() / 86_400_000, weekday: midnight.getUTCDay() || 7 }
   }
-  const add: Books['add'] = (report, row, amounts, dated) => {
+  const add: ExpectedFigures['add'] = (report, row, amounts, dated) => {
     if (!day || (dated && dayName(when(dated)) === day)) addTo(figures, report, row, amounts)
   }
-  const book: Books['book'] = ({ orderId }, { seller, till, ...at }, amounts) => {
+  const book: ExpectedFigures['book'] = ({ orderId }, { seller, till, ...at }, amounts) => {
     add('overview', '', amounts, at)
     add('by-event-type', '', amounts, at)
     for (const report of ['by-day', 'by-order'] as const) add(report, dayName(when(at)), amounts, at)
@@ -91,7 +91,7 @@ export function figuresOf(
 function bookTicket(
   order: Order,
   { line, tickets, kept, fee, ...booked }: TicketEntry,
-  { add, book, when }: Books,
+  { add, book, when }: ExpectedFigures,
 ): void {
   const { eventId, ticketType } = line
   const oldPrice = line.oldPrice === asListed ? undefined : line.oldPrice
@@ -108,7 +108,7 @@ function bookTicket(
 }
 
 /** The venue owes the tax of each receipt; a promoter bears that of each event's tickets. */
-function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: Books): void {
+function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: ExpectedFigures): void {
   const taxable = new Map<string, number>()
   // Releases up to 0.4.0 rounded for each ticket, and their receipts stay as they were printed.
   const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
@@ -131,7 +131,7 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
 }
 
 /** The whole order's payments and refunds. Of an order that is not paid, only deposits count. */
-function bookMoney(order: Order, { add }: Books): void {
+function bookMoney(order: Order, { add }: ExpectedFigures): void {
   for (const { method, status, amountMinor, roundingMinor = 0, isDeposit, ...at } of order.payments) {
     if (status !== 'captured' || !(isDeposit || wasPaid(order))) continue
     add(
@@ -153,7 +153,7 @@ function bookMoney(order: Order, { add }: Books): void {
 }
 
 /** Computes taken, given back and due back from the order's money alone. The reports derive them from the tickets. */
-function bookTaken(order: Order, books: Books): void {
+function bookTaken(order: Order, books: ExpectedFigures): void {
   const { add, book, when } = books
   const { exchanges = [], settledAt = order.startedAt } = order
   const take = (gross: number, booked: Booked) => {
@@ -172,13 +172,13 @@ function bookTaken(order: Order, books: Books): void {
   }
 }
 
-function bookBusyHour(gross: number, booked: Booked, { add, when }: Books): void {
+function bookBusyHour(gross: number, booked: Booked, { add, when }: ExpectedFigures): void {
   const { weekday, hour } = when(booked)
   if (booked.till !== tillElsewhere) add('by-hour', `${weekday} ${hour}`, { gross }, booked)
 }
 
-function bookGivenBack(order: Order, books: Books): void {
-  const book: Books['book'] = (of, booked, amounts) => {
+function bookGivenBack(order: Order, books: ExpectedFigures): void {
+  const book: ExpectedFigures['book'] = (of, booked, amounts) => {
     books.book(of, booked, amounts)
     const { gross } = amounts
     if (!gross) return

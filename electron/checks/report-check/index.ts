@@ -2,13 +2,13 @@ import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import { fromTheNewest } from '../../cluster/etcd/from-the-newest'
 import type { Connection } from '../../cluster/etcd/model'
-import { type Copy, keepOnly, withCopyNow } from '../../data/warehouse/read-now'
+import { type WarehouseSnapshot, keepOnly, withCopyNow } from '../../data/warehouse/read-now'
 import { summarySheets } from '../../data/warehouse/summary/workbook'
 import type { Log } from '../../platform/logging/log'
 import { accountFigures } from './accounts'
 import { audienceFigures } from './audience'
 import { type CashFigure, cashFigures } from './drawers'
-import type { Dated } from './entries'
+import type { EntryTime } from './entries'
 import { dayName, figuresOf } from './figures'
 import { checks, reported, type Scope } from './reported'
 import { withRuns } from './runs'
@@ -18,7 +18,7 @@ import { taxFigures } from './tax'
 import { yieldFigures } from './yield'
 
 /** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
-interface Compared extends Scope {
+interface FigureComparison extends Scope {
   report: ReportName
   row: string
   column: string
@@ -27,7 +27,7 @@ interface Compared extends Scope {
 }
 
 /** A figure on which the report and the orders disagree. */
-export interface Difference extends Omit<Compared, 'report'> {
+export interface Difference extends Omit<FigureComparison, 'report'> {
   report: ReportName | CashFigure['report']
   /** The numbers of the first orders that cause it. */
   orders: string[]
@@ -52,7 +52,7 @@ export const checkFigures = (
 /** Like `checkFigures`, for a copy that is at hand. Tracing a difference takes orders out of it. */
 export async function checkCopy(
   connection: Connection,
-  copy: Copy,
+  copy: WarehouseSnapshot,
   onProgress?: OnProgress,
 ): Promise<{ orders: number; figures: number; differences: Difference[] }> {
   const stored = await storedAt(connection, copy.revision)
@@ -66,7 +66,7 @@ export async function checkCopy(
     { currency },
     ...days.map(day => ({ currency, day })),
   ])
-  let compared: Compared[] = []
+  let compared: FigureComparison[] = []
   for (const [done, scope] of scopes.entries()) {
     onProgress?.(done, scopes.length)
     compared = compared.concat(await compare(copy, stored, scope, inScope(scope)))
@@ -74,7 +74,7 @@ export async function checkCopy(
 
   const differences = compared.filter(isWrong).map((figure): Difference => ({ ...figure, orders: [] }))
   for (const wrong of differences.slice(0, traced.differences)) {
-    const isIt = (figure: Compared) =>
+    const isIt = (figure: FigureComparison) =>
       figure.report === wrong.report && figure.row === wrong.row && figure.column === wrong.column
     const causes = await causesAmong(inScope(wrong), traced.orders, async some => {
       await keepOnly(copy, all, some)
@@ -90,20 +90,20 @@ export async function checkCopy(
   }
 }
 
-const isWrong = ({ says, right }: Compared | CashFigure) => says !== right
+const isWrong = ({ says, right }: FigureComparison | CashFigure) => says !== right
 
 async function compare(
-  { store, momentOf }: Copy,
+  { store, momentOf }: WarehouseSnapshot,
   venue: Awaited<ReturnType<typeof storedAt>>,
-  scope: Scope | Compared,
+  scope: Scope | FigureComparison,
   orders: readonly Order[],
-): Promise<Compared[]> {
+): Promise<FigureComparison[]> {
   const lines = orders.flatMap(({ lines, exchanges = [] }) => [
     ...lines,
     ...exchanges.flatMap(exchange => exchange.from),
   ])
   const said = await reported(store, scope, [...new Set(lines.map(line => line.eventId))])
-  const dayOf = ({ at, shift }: Dated) => shift?.day ?? dayName(momentOf(Date.parse(at)))
+  const dayOf = ({ at, shift }: EntryTime) => shift?.day ?? dayName(momentOf(Date.parse(at)))
   const right = new Map([
     ...(scope.day ? [] : statementFigures(orders)),
     ...withRuns(figuresOf(orders, momentOf, scope.day), venue.productionIds),

@@ -3,10 +3,10 @@ import type { Place } from '#shared/orders/order'
 import { noZone } from '#shared/reports/run-reports'
 import type { storedAt } from './stored'
 
-export type Programme = Awaited<ReturnType<typeof storedAt>>['programme']
+export type StoredProgramme = Awaited<ReturnType<typeof storedAt>>['programme']
 
 /** Places of one zone: a seat, or a standing area. Technical holds have a `capacity` below zero. */
-interface Offered {
+interface ZoneCapacity {
   zone: string
   topMinor: number
   capacity: number
@@ -16,11 +16,11 @@ const topOf = (types: readonly TicketType[]) =>
   Math.max(0, ...types.flatMap(type => type.prices).map(price => Math.ceil(price.priceMinor / (price.party ?? 1))))
 
 /** Walks through an event's house seat by seat. */
-export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unusable }: Programme) {
+export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unusable }: StoredProgramme) {
   const types = ticketTypes
     .filter(type => type.eventId === eventId)
     .sort((one, other) => one.rank - other.rank || (one.name < other.name ? -1 : 1))
-  const places = new Map<string, Offered>()
+  const places = new Map<string, ZoneCapacity>()
   for (const area of areas.filter(area => area.eventId === eventId)) {
     if (area.kind === 'general-admission') {
       const topMinor = topOf(types.filter(({ sells }) => sells.by === 'area' && sells.areaId === area.areaId))

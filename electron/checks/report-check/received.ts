@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { type Dated, wasPaid } from './entries'
+import { type EntryTime, wasPaid } from './entries'
 import { paidBackIn } from './money'
 
 /** What an order brought to the drawers and the bank (`net`), and what it took off gift cards and vouchers (`spent`). */
@@ -19,7 +19,7 @@ export function* receivedEntries(order: Order) {
   }
 }
 
-function entry(row: string, minor: number, at: Dated) {
+function entry(row: string, minor: number, at: EntryTime) {
   const spent = ['gift', 'voucher', 'donation', 'before', 'agency'].includes(row) ? minor : 0
   return { row, amounts: { net: minor - spent, spent }, at }
 }

@@ -9,7 +9,7 @@ import { bookFiles } from '#shared/reports/book-files'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { factsOf } from '../../data/warehouse/facts/order-facts'
-import { type Copy, withCopyNow } from '../../data/warehouse/read-now'
+import { type WarehouseSnapshot, withCopyNow } from '../../data/warehouse/read-now'
 import { readReport } from '../../data/warehouse/reports/read'
 import { tickets } from '../../data/warehouse/schema/tables'
 import { type Clock, systemClock } from '../../platform/clock'
@@ -119,7 +119,7 @@ function taxLines(order: Order): number[] {
 }
 
 /** Adds up the files of Xero and QuickBooks: every journal, each account without tax, and the tax. */
-const expectFilesRight = async ({ store, revision }: Copy) => {
+const expectFilesRight = async ({ store, revision }: WarehouseSnapshot) => {
   const stored = await storedAt(venue.keys, revision)
   const titles = Object.fromEntries(accountNames.map(name => [name, name]))
   const chart = { numbers: accountsOf(titles), titles, noTaxName: '' }

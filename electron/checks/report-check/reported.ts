@@ -5,7 +5,7 @@ import type { Store } from '../../data/warehouse/store'
 import { readDay } from '../../data/warehouse/summary/workbook'
 
 /** Figures by report, row and column, with a tab between these. */
-export type Figures = Map<string, number>
+export type ReportedFigures = Map<string, number>
 
 /** The reports of one currency; with `day`, the summary of that day and what was owed after it. */
 export interface Scope {
@@ -13,7 +13,7 @@ export interface Scope {
   day?: string
 }
 
-interface Checked {
+interface ReportCheckSpec {
   /** The columns that name a row. Rows of one name are added up. */
   by?: string[]
   /** The report is read once per event, and the event names its rows. */
@@ -23,7 +23,7 @@ interface Checked {
 }
 
 /** How each report is compared; null for one that cannot be worked out from orders alone. */
-export const checks: Record<ReportName, Checked | null> = {
+export const checks: Record<ReportName, ReportCheckSpec | null> = {
   overview: {},
   'by-day': { by: ['day'] },
   'by-order': { by: ['day'] },
@@ -94,7 +94,7 @@ export async function reported(
   store: Store,
   { currency, day, report }: Scope & { report?: ReportName },
   eventIds: string[],
-): Promise<Figures> {
+): Promise<ReportedFigures> {
   const read = (questions: readonly ReportQuestion[]) => readReports(store, questions, Date.now())
   if (day) {
     const summary = (await readDay(read, day)).filter(page => page.currency === currency)
@@ -111,8 +111,8 @@ export async function reported(
   return figuresIn(pages, eventIds)
 }
 
-function figuresIn(pages: readonly ReportPage[], eventIds: string[] = []): Figures {
-  const figures: Figures = new Map()
+function figuresIn(pages: readonly ReportPage[], eventIds: string[] = []): ReportedFigures {
+  const figures: ReportedFigures = new Map()
   for (const [n, { reports }] of pages.entries())
     for (const { name, rows } of reports) {
       const columns = columnsOf(name)
@@ -126,7 +126,7 @@ function figuresIn(pages: readonly ReportPage[], eventIds: string[] = []): Figur
 }
 
 export function addTo(
-  figures: Figures,
+  figures: ReportedFigures,
   report: ReportName,
   row: string,
   amounts: Record<string, number>,

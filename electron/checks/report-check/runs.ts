@@ -1,10 +1,10 @@
-import { addTo, type Figures } from './reported'
+import { addTo, type ReportedFigures } from './reported'
 
 /**
  * The report check's own figures, and with them those of single dates added up by production.
  * @param productionIds by event; one without is a production of its own
  */
-export function withRuns(figures: Figures, productionIds: ReadonlyMap<string, string | undefined>): Figures {
+export function withRuns(figures: ReportedFigures, productionIds: ReadonlyMap<string, string | undefined>): ReportedFigures {
   const all = new Map(figures)
   for (const [name, amount] of figures) {
     const [report, row = '', column = ''] = name.split('\t')

@@ -1,11 +1,11 @@
 import type { Order } from '#shared/orders/order'
 import { priceNameOf, ticketEntries, total, wasPaid } from './entries'
 import { withoutGoods } from './goods'
-import { addTo, type Figures } from './reported'
+import { addTo, type ReportedFigures } from './reported'
 
 /** What promoters' statements must show of these orders: the sales at each list price, and what cards have paid. */
-export function statementFigures(orders: readonly Order[]): Figures {
-  const figures: Figures = new Map()
+export function statementFigures(orders: readonly Order[]): ReportedFigures {
+  const figures: ReportedFigures = new Map()
   for (const order of orders.filter(wasPaid)) {
     const byEvent = new Map<string, number>()
     for (const { line, tickets, kept, fee } of ticketEntries(withoutGoods(order))) {

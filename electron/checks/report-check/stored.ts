@@ -1,16 +1,16 @@
 import { detailOf } from '#shared/contract/actions'
 import type { Place } from '#shared/orders/order'
 import type { Connection } from '../../cluster/etcd/model'
-import { type Decoded, type Deed, keyspace } from '../../data/keyspace'
+import { type Decoded, type AuditedAction, keyspace } from '../../data/keyspace'
 
-interface Kind<Value> {
+interface RecordDecoder<Value> {
   prefix(): string
   decode(text: string): Decoded<Value>
 }
 
 /** What the report check works from, at one revision. It leaves out what cannot be read: the audit reports that. */
 export async function storedAt(connection: Connection, revision: number) {
-  async function read<Value>(kind: Kind<Value>, having = ''): Promise<Value[]> {
+  async function read<Value>(kind: RecordDecoder<Value>, having = ''): Promise<Value[]> {
     const values: Value[] = []
     for await (const { kvs } of connection.pages(kind.prefix(), { revision }))
       for (const { value } of kvs.filter(kv => kv.value.includes(having))) {
@@ -56,7 +56,7 @@ async function unusableAt(connection: Connection, revision: number): Promise<Pla
   return places
 }
 
-function issuedGift(record: Deed) {
+function issuedGift(record: AuditedAction) {
   const { amountMinor, currency } = detailOf(record, 'gift-issued', 'gift-cancelled') ?? {}
   const sign = record.action === 'gift-issued' ? 1 : -1
   return amountMinor && currency ? [{ at: record.at, currency, amountMinor: sign * amountMinor }] : []

@@ -2,11 +2,11 @@ import type { Order } from '#shared/orders/order'
 import { bookedEntries, rateOf, total, wasPaid } from './entries'
 import { includedTax } from './figures'
 import { goodsEntries, withoutGoods } from './goods'
-import { addTo, type Figures } from './reported'
+import { addTo, type ReportedFigures } from './reported'
 
 /** The tax of all time by rate. Each receipt rounds it once for its tickets, and once for its articles. */
-export function taxFigures(orders: readonly Order[]): Figures {
-  const figures: Figures = new Map()
+export function taxFigures(orders: readonly Order[]): ReportedFigures {
+  const figures: ReportedFigures = new Map()
   const paid = orders.filter(wasPaid)
   // Releases up to 0.4.0 rounded for each ticket.
   const isOneRule = paid.every(order => order.taxes.every(tax => tax.isOfTotal))

@@ -1,16 +1,16 @@
 import type { Order } from '#shared/orders/order'
-import { type Dated, priceNameOf, ticketEntries, wasPaid } from './entries'
+import { type EntryTime, priceNameOf, ticketEntries, wasPaid } from './entries'
 import { withoutGoods } from './goods'
-import { type Programme, placesOf } from './places'
-import { addTo, type Figures } from './reported'
+import { type StoredProgramme, placesOf } from './places'
+import { addTo, type ReportedFigures } from './reported'
 
 /** What the reports of runs must show for all productions together, from these orders of one currency. */
 export function yieldFigures(
   orders: readonly Order[],
-  programme: Programme,
-  { currency, dayOf }: { currency: string; dayOf(dated: Dated): string },
-): Figures {
-  const figures: Figures = new Map()
+  programme: StoredProgramme,
+  { currency, dayOf }: { currency: string; dayOf(dated: EntryTime): string },
+): ReportedFigures {
+  const figures: ReportedFigures = new Map()
   const dates = new Map(
     programme.events
       .filter(event => event.currency === currency)
@@ -52,7 +52,7 @@ export function yieldFigures(
 }
 
 /** The average price of each row that counts comps: they are left out of it. */
-function averagesOf(figures: Figures): [string, number][] {
+function averagesOf(figures: ReportedFigures): [string, number][] {
   return [...figures.keys()]
     .filter(name => name.endsWith('\tcomps'))
     .map(name => {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { AccessFailure } from '../etcd/access/model'
 import { accessInUse, readAccess, removeAccess, writeAccess } from './access-record'
-import { fileSecrets, type SecretKeeper } from './secrets'
+import { fileSecrets, type SecretStore } from './secrets'
 
 let dataDir: string
 beforeEach(async () => {
@@ -19,7 +19,7 @@ const access = {
   credentials: { authority: 'A', certificate: 'C', key: 'the key', username: 'till', password: 'secret' },
 }
 /** A fake keyring that encodes and decodes its texts. */
-const keyring: SecretKeeper = {
+const keyring: SecretStore = {
   keptBy: async () => 'system',
   seal: async text => Buffer.from(text).toString('base64'),
   open: async sealed => Buffer.from(sealed, 'base64').toString(),

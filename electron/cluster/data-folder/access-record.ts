@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { readJsonFile, writeJsonFile } from '../../platform/files/json-file'
 import { rename, rm } from '../../platform/os/file-system'
 import { AccessFailure, type ClusterAccess, type Credentials } from '../etcd/access/model'
-import { fileSecrets, type SecretKeeper } from './secrets'
+import { fileSecrets, type SecretStore } from './secrets'
 
 const secretPart = z.strictObject({ key: z.string().optional(), password: z.string().optional() })
 
@@ -50,7 +50,7 @@ export async function writeAccess(
   dataDir: string,
   { endpoints, namespace, hosts, keeper, credentials = {} }: ClusterAccess,
   folder: string,
-  keyring: SecretKeeper,
+  keyring: SecretStore,
 ): Promise<void> {
   const secrets = hosts || keeper ? fileSecrets : keyring
   const { key, password, ...open } = credentials
@@ -99,7 +99,7 @@ export interface AccessInUse extends ClusterAccess {
 export async function accessInUse(
   dataDir: string,
   given: ClusterAccess,
-  secrets: SecretKeeper = fileSecrets,
+  secrets: SecretStore = fileSecrets,
 ): Promise<AccessInUse> {
   const record = await readAccess(dataDir)
   if (!record || given.endpoints.length > 0) return { ...given, folder: record?.folder ?? '' }
@@ -115,7 +115,7 @@ export async function accessInUse(
 async function credentialsOf(
   dataDir: string,
   { authority, certificate, username, hosts, secrets: { keptBy, sealed } }: AccessRecord,
-  secrets: SecretKeeper,
+  secrets: SecretStore,
 ): Promise<Credentials> {
   const keeper = keptBy === 'file' ? fileSecrets : secrets
   try {

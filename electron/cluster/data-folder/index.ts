@@ -20,7 +20,7 @@ export { keptIn } from './kept'
 export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
 export { putVenueAside } from './put-aside'
 export { type RunRecord, readRunning } from './run-record'
-export { fileSecrets, type SecretKeeper } from './secrets'
+export { fileSecrets, type SecretStore } from './secrets'
 export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'
 
 /** The folder is ours until `release`, or until this process ends. */

@@ -2,13 +2,13 @@ import { homedir, userInfo } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import { coded } from '#shared/languages/coded'
 import { platform } from '../../platform/os'
-import type { Locations, User } from '../../platform/os/model'
+import type { Locations, OsUser } from '../../platform/os/model'
 import { DataFolderFailure } from './failure'
 
 const APPLICATION = 'TickETCD Box Office'
 
 /** The facts about a machine that decide the default folders. Default: this machine. */
-export interface Surroundings extends User {
+export interface Surroundings extends OsUser {
   locations: Locations
 }
 

@@ -1,5 +1,5 @@
 /** Encrypts secrets for storage on disk, if the computer can. */
-export interface SecretKeeper {
+export interface SecretStore {
   /** `file` means unencrypted: anyone who can read the file has the secrets, so only its owner may read it. */
   keptBy(): Promise<'system' | 'file'>
   seal(text: string): Promise<string>
@@ -8,7 +8,7 @@ export interface SecretKeeper {
 }
 
 /** For a process without a keyring: only the file's permissions protect the secrets. */
-export const fileSecrets: SecretKeeper = {
+export const fileSecrets: SecretStore = {
   keptBy: async () => 'file',
   seal: async text => text,
   open: async sealed => sealed,

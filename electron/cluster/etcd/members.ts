@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { type ClusterCare, ClusterFailure, type Member } from './model'
+import { type ClusterCare, ClusterFailure, type EtcdMember } from './model'
 
 /** etcd changes its members only when all of them were in touch for five seconds (`HealthInterval`). */
 const settledMs = 30_000
@@ -36,7 +36,7 @@ export async function admitMember(
  * Removes a member from the running cluster. A leader hands over its leadership first.
  * @throws ClusterFailure when too few would be left, or too few answer
  */
-export async function dismissMember(care: ClusterCare, member: Member): Promise<void> {
+export async function dismissMember(care: ClusterCare, member: EtcdMember): Promise<void> {
   const heir = (await care.members()).find(each => each.memberId !== member.memberId && !each.learner)
   // Ignore a failure: the member may not lead, or the heir may be dead. The remaining members can elect a leader.
   if (heir) await care.moveLeader(heir.memberId).catch(() => {})
@@ -84,7 +84,7 @@ async function promoted(
 async function settled<T>(
   care: ClusterCare,
   change: () => Promise<T>,
-  outcome: (members: readonly Member[]) => T | undefined,
+  outcome: (members: readonly EtcdMember[]) => T | undefined,
 ): Promise<T> {
   const giveUpAt = performance.now() + settledMs
   let isOpen = false

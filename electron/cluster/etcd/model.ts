@@ -51,11 +51,11 @@ export interface TxnResult {
   revision: number
   results: OpResult[]
   /** What the transaction wrote, if the call asked `withFormer`. */
-  written?: Written[]
+  written?: KeyWrite[]
 }
 
 /** A key before and after a transaction. A side is undefined where the key did not exist. */
-export interface Written {
+export interface KeyWrite {
   key: string
   former: Pick<KeyValue, 'value' | 'leaseId'> | undefined
   now: Pick<KeyValue, 'value' | 'leaseId'> | undefined
@@ -72,7 +72,7 @@ export interface RangeResult {
 }
 
 /** One key's change, in revision order. A delete carries only the key and the revision that deleted it. */
-export type Change =
+export type KeyValueChange =
   | { type: 'put'; key: string; kv: KeyValue; revision: number; former?: KeyValue }
   | { type: 'delete'; key: string; revision: number; former?: KeyValue }
 
@@ -170,7 +170,7 @@ export type MemberStatus = { endpoint: string } & (
 )
 
 /** One member as the cluster lists it, whether it runs or not. */
-export interface Member {
+export interface EtcdMember {
   memberId: string
   /** Empty until it has started for the first time. */
   name: string
@@ -182,7 +182,7 @@ export interface Member {
 /** Cluster maintenance; no sale needs any of it. All ids are hexadecimal. */
 export interface ClusterCare {
   /** The list from any member that answers, even without a quorum. With `agreed`: a quorum's list, never stale. */
-  members(options?: { agreed?: boolean }): Promise<Member[]>
+  members(options?: { agreed?: boolean }): Promise<EtcdMember[]>
   /** The member's metrics in Prometheus text format; rejects if they cannot be reached. */
   metrics(endpoint: string): Promise<string>
   /** Gives the space of what was deleted back to the disk. The member answers nobody until it is done. */
@@ -289,7 +289,7 @@ export interface WatchResponse {
   revision: number
   /** The first response: the watch is established. */
   created: boolean
-  changes: Change[]
+  changes: KeyValueChange[]
 }
 
 export interface WatchStream {

@@ -1,6 +1,6 @@
-import type { Links } from './network/links'
+import type { AgentLinks } from './network/links'
 import type { OwnNode } from './node/own-node'
-import type { Parts } from './parts'
+import type { NodeAgentDependencies } from './parts'
 import { refused } from './refuse'
 import {
   dataKeepersIn,
@@ -16,7 +16,7 @@ import { nameIn } from './rules/view'
 import { isServing, leaderIn } from './rules/word'
 
 /** What people decide about the computers. A decision goes into the roll, and the leader's node agent carries it out. */
-export function decisions({ identity, memory, sight }: Parts, links: Links, node: OwnNode) {
+export function decisions({ identity, memory, sight }: NodeAgentDependencies, links: AgentLinks, node: OwnNode) {
   const change = (edit: (roster: Roster) => Roster) =>
     memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))
 

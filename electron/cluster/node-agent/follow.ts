@@ -6,23 +6,23 @@ import manifest from '../../../package.json' with { type: 'json' }
 import { isNewer } from '../../platform/installation/versions'
 import type { Log } from '../../platform/logging/log'
 import { childCommand } from '../../platform/processes/child-command'
-import { type Ask, callAt } from '../../platform/processes/control'
+import { type ControlCaller, callAt } from '../../platform/processes/control'
 import { spawnApart } from '../../platform/processes/spawn-apart'
-import { type Told, toldState } from '../../platform/told-state'
+import { type ObservableState, toldState } from '../../platform/told-state'
 import { dataFolderFailure, readRunning } from '../data-folder'
-import type { News } from './news'
-import type { Orders } from './orders'
+import type { AgentUpdate } from './news'
+import type { AgentCommands } from './orders'
 import { refused } from './refuse'
 
 /** A data folder's node agent, as the application or a command has it. */
-export interface NodeAgent extends Told<News> {
+export interface NodeAgent extends ObservableState<AgentUpdate> {
   /** @throws Refusal */
-  ask: Ask<Orders>
+  ask: ControlCaller<AgentCommands>
   /** Ends the node agent and its node, unless it is to stay or has other followers. */
   close(): Promise<void>
 }
 
-export interface FollowOptions {
+export interface AgentFollowOptions {
   dataDir: string
   /** The node agent's subfolder. */
   keeper: string
@@ -38,8 +38,8 @@ const startAgainMs = 1_000
  * Follows the node agent of a data folder. It is started if none runs, if it dies, or if it is of an older version.
  * @throws DataFolderFailure
  */
-export async function followNodeAgent(options: FollowOptions): Promise<NodeAgent> {
-  let onNews = (_: News) => {}
+export async function followNodeAgent(options: AgentFollowOptions): Promise<NodeAgent> {
+  let onNews = (_: AgentUpdate) => {}
   let line = await reach(options, news => onNews(news))
   const { set, ...told } = toldState(line.lastNews())
   onNews = set
@@ -77,7 +77,7 @@ export async function followNodeAgent(options: FollowOptions): Promise<NodeAgent
   }
 }
 
-async function reach(options: FollowOptions, onNews: (news: News) => void) {
+async function reach(options: AgentFollowOptions, onNews: (news: AgentUpdate) => void) {
   const folder = join(options.dataDir, options.keeper)
   let started: ReturnType<typeof startNodeAgent> | undefined
   for (const giveUpAt = performance.now() + startsWithinMs; performance.now() < giveUpAt; await pause(25)) {
@@ -97,9 +97,9 @@ async function reach(options: FollowOptions, onNews: (news: News) => void) {
 }
 
 /** @returns undefined if the node agent ends before its first news */
-async function hear(address: string, onNews: (news: News) => void) {
-  const heard = toldState<News | undefined>(undefined)
-  const line = await callAt<Orders, News>(address, news => {
+async function hear(address: string, onNews: (news: AgentUpdate) => void) {
+  const heard = toldState<AgentUpdate | undefined>(undefined)
+  const line = await callAt<AgentCommands, AgentUpdate>(address, news => {
     heard.set(news)
     onNews(news)
   })
@@ -108,7 +108,7 @@ async function hear(address: string, onNews: (news: News) => void) {
   return first && { ...line, lastNews: () => heard.state() ?? first }
 }
 
-function startNodeAgent({ dataDir, keeper }: FollowOptions) {
+function startNodeAgent({ dataDir, keeper }: AgentFollowOptions) {
   const child = spawnApart([...childCommand('keeper', import.meta.dirname), resolve(dataDir), keeper])
   let complaint = ''
   const stderr = child.stderr as Socket

@@ -11,8 +11,8 @@ import { platform } from '../../platform/os'
 import { serveOrders } from '../../platform/processes/control'
 import { claimDataFolder, readAccess } from '../data-folder'
 import { byItself, startAtBoot } from './at-boot'
-import type { News } from './news'
-import type { Orders } from './orders'
+import type { AgentUpdate } from './news'
+import type { AgentCommands } from './orders'
 import { runNodeAgent } from './run'
 
 /** The process that has started it gets this long to call. */
@@ -50,11 +50,11 @@ async function keep(): Promise<void> {
     end = resolve
   })
   platform.session.onEnd(() => end(true))
-  let tell: (news: News) => void = () => {}
+  let tell: (news: AgentUpdate) => void = () => {}
   const nodeAgent = await runNodeAgent({ dataDir, folder, version, log, onNews: news => tell(news) })
 
   const stays = () => isToStay && nodeAgent.keepsData()
-  const orders: Orders = {
+  const orders: AgentCommands = {
     ...nodeAgent.orders,
     stay() {
       isToStay = true

@@ -2,7 +2,7 @@ import type { Topology } from '#shared/computers/topology'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 
 /** What a node agent tells the processes that follow it, at each change. */
-export interface News {
+export interface AgentUpdate {
   version: string
   house: Topology
   /** The voters' nodes on this computer's loopback, the leader's first. */

@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { until } from '../../tools/testing/computers/until'
-import { describeOnWindows, startTill, type Till } from '../../tools/testing/wine'
+import { describeOnWindows, startTill, type WineTill } from '../../tools/testing/wine'
 import { readAccess } from '../data-folder'
 import { byItself } from './at-boot'
 import { readRecord } from './record'
@@ -15,7 +15,7 @@ describeOnWindows('a primary and its standby on Windows', windows => {
     return (await Promise.all(names.map(name => readFile(join(folder, 'logs', name), 'utf8')))).join('')
   }
 
-  async function hasStandby({ terminal }: Till) {
+  async function hasStandby({ terminal }: WineTill) {
     for await (const { way, isChanging, computers } of await terminal.standstill.topology())
       return way === 'copy' && !isChanging && computers.some(({ node }) => node === 'follows')
     return false

@@ -1,17 +1,17 @@
 import type { Log } from '../../platform/logging/log'
-import type { Identity, Memory } from './record'
+import type { Identity, AgentMemory } from './record'
 import type { Sight } from './rules/word'
 
 /** A node agent's files are in `folder`, which is a subfolder of the data folder. */
-export interface Folders {
+export interface AgentFolders {
   dataDir: string
   folder: string
 }
 
 /** What every part of a running node agent starts from. */
-export interface Parts extends Folders {
+export interface NodeAgentDependencies extends AgentFolders {
   identity: Identity
-  memory: Memory
+  memory: AgentMemory
   sight(): Sight
   log: Log
 }

@@ -53,7 +53,7 @@ export const readRecord = (folder: string) => readJsonFile(pathIn(folder), venue
 
 export const writeRecord = (folder: string, record: VenueRecord) => writeJsonFile(pathIn(folder), record)
 
-export type Memory = ReturnType<typeof remember>
+export type AgentMemory = ReturnType<typeof remember>
 
 /** The record of a running node agent. A change counts at once, so that a full disk cannot keep a node from stepping down. */
 export function remember(folder: string, read: VenueRecord) {

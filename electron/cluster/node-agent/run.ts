@@ -13,17 +13,17 @@ import { openDoor } from './network/door'
 import { findOthers } from './network/finding'
 import { forwarding } from './network/forwarding'
 import { keepLinks } from './network/links'
-import type { News } from './news'
+import type { AgentUpdate } from './news'
 import { endLeftNode } from './node/node-process'
 import { tendNode } from './node/own-node'
 import { programsIn } from './node/program'
 import { steering } from './node/steering'
 import { succession } from './node/succession'
-import type { Folders, Parts } from './parts'
+import type { AgentFolders, NodeAgentDependencies } from './parts'
 import { identityIn, readRecord, remember } from './record'
-import { type Entry, entryOf, urlOf, votersIn } from './rules/roster'
+import { type RosterEntry, entryOf, urlOf, votersIn } from './rules/roster'
 import { nameIn, topologyIn } from './rules/view'
-import { isServing, leaderIn, type Said, type Sight } from './rules/word'
+import { isServing, leaderIn, type NodeObservation, type Sight } from './rules/word'
 import { stayAwake } from './stay-awake'
 
 /** How long a node agent that has just started does not yet call the others silent. */
@@ -33,7 +33,7 @@ export type RunningNodeAgent = Awaited<ReturnType<typeof runNodeAgent>>
 
 /** Puts a node agent together, and starts its work. */
 export async function runNodeAgent(
-  options: Folders & { version: string; log: Log; onNews(news: News): void },
+  options: AgentFolders & { version: string; log: Log; onNews(news: AgentUpdate): void },
 ) {
   const { folder, version, log } = options
   const record = await readRecord(folder)
@@ -42,7 +42,7 @@ export async function runNodeAgent(
   if (!record?.roll.computers[me])
     throw new Error(`${folder} lacks this computer's key, or its list of computers.`)
   const memory = remember(folder, record)
-  const parts: Parts = { ...options, identity, memory, sight }
+  const parts: NodeAgentDependencies = { ...options, identity, memory, sight }
   await endLeftNode(parts)
   const startedAt = performance.now()
 
@@ -71,7 +71,7 @@ export async function runNodeAgent(
       me,
       roll: roster,
       reached,
-      words: new Map<string, Said>([[me, { node: node.report(), reaches }], ...heard]),
+      words: new Map<string, NodeObservation>([[me, { node: node.report(), reaches }], ...heard]),
     }
   }
 
@@ -80,7 +80,7 @@ export async function runNodeAgent(
     return links.isClone() ? { is: 'clone' } : undefined
   }
 
-  function describe(facts: Partial<Entry>): void {
+  function describe(facts: Partial<RosterEntry>): void {
     const { roll: roster } = memory.now
     const known = entryOf(roster, me)
     if (isDeepStrictEqual({ ...known, ...facts }, known)) return
@@ -95,7 +95,7 @@ export async function runNodeAgent(
     })
   }
 
-  function news(): News {
+  function news(): AgentUpdate {
     const seen = sight()
     const { roll: roster } = seen
     const topology = topologyIn(
@@ -192,7 +192,7 @@ export async function runNodeAgent(
         successions.takeOver(occasion).finally(spread),
       restore: (backup: Parameters<typeof successions.restore>[0]) =>
         successions.restore(backup).finally(spread),
-      describe: (till: Pick<Entry, 'till' | 'name'>) => describe(till),
+      describe: (till: Pick<RosterEntry, 'till' | 'name'>) => describe(till),
       withdraw: invitations.withdraw,
       async invite(wanted: Invite): Promise<string> {
         const code = invitations.invite(wanted)

@@ -3,14 +3,14 @@ import { decodeIdPart, encodeIdPart } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { KeyValue } from '../../cluster/etcd/model'
 import { parseWithOthers } from './others'
-import type { AnyTraits, Traits } from './traits'
+import type { AnyTraits, AggregateTraits } from './traits'
 
-export type Problem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
+export type DecodeProblem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
 
 /** A value as it was found. `readOnly`: a newer build wrote it, so this one must not write it back. */
 export type Decoded<T> =
   | { ok: true; value: T; readOnly: boolean }
-  | { ok: false; problem: Problem; detail: string }
+  | { ok: false; problem: DecodeProblem; detail: string }
 
 /** One kind of key: how it is named, what its value looks like. */
 export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly string[] = readonly string[]> {
@@ -65,7 +65,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   name: string,
   parts: N,
   schema: S,
-  format: Traits<NoInfer<N>[number]> & Format<z.output<S>>,
+  format: AggregateTraits<NoInfer<N>[number]> & Format<z.output<S>>,
 ): Aggregate<S, { [K in keyof N]: string }> {
   const { version = 1, shorten = value => value } = format
   const start = `${name}:`

@@ -29,4 +29,4 @@ export const pickup = aggregate(
     since: '0.10.0',
   },
 )
-export type Pickup = ReturnType<typeof pickup.read>
+export type KioskCollection = ReturnType<typeof pickup.read>

@@ -1,13 +1,13 @@
 import { claim } from './inventory'
 
 type OwnedClaim = Exclude<Parameters<typeof claim.encode>[0], { state: 'block' }>
-type Owner = OwnedClaim extends infer C ? Omit<C, 'ticketType' | 'priceType'> : never
+type ClaimOwner = OwnedClaim extends infer C ? Omit<C, 'ticketType' | 'priceType'> : never
 
 /**
  * Encodes one owner's claims and caches the texts, which differ only in ticket type and price type.
  * @param owner the fields common to all its claims
  */
-export function claimTextsOf(owner: Owner): (kind: { ticketType: string; priceType: string }) => string {
+export function claimTextsOf(owner: ClaimOwner): (kind: { ticketType: string; priceType: string }) => string {
   const written = new Map<string, string>()
   return ({ ticketType, priceType }) => {
     const kind = `${ticketType}:${priceType}`

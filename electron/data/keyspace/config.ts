@@ -21,7 +21,7 @@ import { offerMinutes } from '#shared/waiting/entry'
 import { type Aggregate, aggregate, type Format } from './aggregate'
 import { formatVersions } from './format-versions'
 import { mailing } from './mail'
-import type { Traits } from './traits'
+import type { AggregateTraits } from './traits'
 
 /** Release 0.10.0 took some senders that `mailAddress` refuses. */
 const storedMailServer = mailServer
@@ -32,7 +32,7 @@ const names = z.array(z.string().min(1).max(120))
 const places = z.array(z.looseObject({ name: z.string(), where: whereabouts }))
 
 /** A kind of key that has one key only. */
-export interface Setting<S extends z.ZodType> extends Omit<Aggregate<S, [string]>, 'key'> {
+export interface SettingAggregate<S extends z.ZodType> extends Omit<Aggregate<S, [string]>, 'key'> {
   key(): string
 }
 
@@ -40,8 +40,8 @@ export interface Setting<S extends z.ZodType> extends Omit<Aggregate<S, [string]
 function setting<S extends z.ZodType>(
   name: string,
   schema: S,
-  overrides: Pick<Traits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<z.output<S>>,
-): Setting<S> {
+  overrides: Pick<AggregateTraits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<z.output<S>>,
+): SettingAggregate<S> {
   const kind = aggregate('config', ['name'], schema, { kept: true, person: 'nobody', repeats: [], ...overrides })
   return { ...kind, key: () => kind.key(name) }
 }

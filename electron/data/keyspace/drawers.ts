@@ -112,9 +112,9 @@ export const series = aggregate(
     ...format,
   },
 )
-export type Series = ReturnType<typeof series.read>
+export type DrawerNumberSeries = ReturnType<typeof series.read>
 export const seriesKey = series.key('drawers')
-export const noSeries: Series = { ...noNumbers, zHash: '' }
+export const noSeries: DrawerNumberSeries = { ...noNumbers, zHash: '' }
 
 /** The hash of a Z report. It leaves out the words that people wrote, and the approval. */
 export function closingHash(of: Omit<reports.Closing, 'hash'>): string {

@@ -4,16 +4,16 @@ import { type Place, place, ticketLine } from '#shared/orders/order'
 /** Lines are packed from this many tickets on. Fewer lines stay plain, which is easier to read. */
 const packedFrom = 101
 
-type Line = z.infer<typeof ticketLine>
+type StoredTicketLine = z.infer<typeof ticketLine>
 
 const kind = ticketLine.omit({ slot: true, placeLabel: true })
-type Kind = z.infer<typeof kind>
+type TicketLineKind = z.infer<typeof kind>
 
 /** The number of the kind, the slot, and the label where it differs from the row before. */
-type Row = [kind: number, slot: number, placeLabel?: string]
+type PackedTicketLine = [kind: number, slot: number, placeLabel?: string]
 
 /** A group has thousands of rows, and this custom check takes a tenth of a schema's time. */
-const row = z.custom<Row>(
+const row = z.custom<PackedTicketLine>(
   value =>
     Array.isArray(value) &&
     (value.length === 2 || (value.length === 3 && typeof value[2] === 'string')) &&
@@ -26,11 +26,11 @@ const row = z.custom<Row>(
 const packedLines = z
   .strictObject({ kinds: z.array(kind), rows: z.array(row) })
   .refine(({ kinds, rows }) => rows.every(([n]) => n in kinds) && (rows[0]?.length ?? 3) === 3)
-  .transform(({ kinds, rows }): Line[] => {
+  .transform(({ kinds, rows }): StoredTicketLine[] => {
     let lastLabel = ''
     return rows.map(([n, slot, placeLabel = lastLabel]) => {
       lastLabel = placeLabel
-      return { ...(kinds[n] as Kind), slot, placeLabel }
+      return { ...(kinds[n] as TicketLineKind), slot, placeLabel }
     })
   })
 
@@ -52,12 +52,12 @@ export const storedLines = z.union([z.array(ticketLine), packedLines])
  * Lines that differ only in slot and label store their other fields once. Short lists stay plain, and so do lines that
  * have little in common.
  */
-export function packLines(lines: readonly Line[]): unknown {
+export function packLines(lines: readonly StoredTicketLine[]): unknown {
   if (lines.length < packedFrom) return lines
-  const kinds: Kind[] = []
+  const kinds: TicketLineKind[] = []
   const numbers = new Map<string, number>()
-  let before: { line: Line; n: number } | undefined
-  const rows = lines.map((line): Row => {
+  let before: { line: StoredTicketLine; n: number } | undefined
+  const rows = lines.map((line): PackedTicketLine => {
     const { slot, placeLabel } = line
     const n = before && sameKind(before.line, line) ? before.n : numberOf(line)
     const sameLabel = before?.line.placeLabel === placeLabel
@@ -66,7 +66,7 @@ export function packLines(lines: readonly Line[]): unknown {
   })
   return kinds.length * 4 > lines.length ? lines : { kinds, rows }
 
-  function numberOf({ slot: _, placeLabel: __, ...rest }: Line): number {
+  function numberOf({ slot: _, placeLabel: __, ...rest }: StoredTicketLine): number {
     const text = JSON.stringify(rest)
     const n = numbers.get(text) ?? kinds.push(rest) - 1
     numbers.set(text, n)
@@ -75,7 +75,7 @@ export function packLines(lines: readonly Line[]): unknown {
 }
 
 /** A quick check that two lines differ only in slot and label, as most neighbouring lines do. */
-function sameKind(a: Line, b: Line): boolean {
+function sameKind(a: StoredTicketLine, b: StoredTicketLine): boolean {
   const fields = Object.keys(a)
   return (
     fields.length === Object.keys(b).length &&

@@ -1,7 +1,7 @@
-export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
+export { type Aggregate, type Decoded, type DecodeProblem, versionOf } from './aggregate'
 export type { StoredCall } from './api'
 export { rememberedForMs } from './api'
-export type { Pickup } from './audience'
+export type { KioskCollection } from './audience'
 export { claimTextsOf } from './claim-texts'
 export {
   aloneKey,
@@ -11,7 +11,7 @@ export {
   drawerKey,
   movementKey,
   noSeries,
-  type Series,
+  type DrawerNumberSeries,
   seriesKey,
   settlementKey,
 } from './drawers'
@@ -37,25 +37,25 @@ export {
   problemWith,
 } from './kinds'
 export { type LogQuestion, logsSince } from './logs'
-export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
+export { mailKey, outboxKey, type MailFolder, type StoredMail } from './mail'
 export type { ClosedMonth } from './months'
 export { noEvent, type StoredSubscription, textAtMost } from './notifications'
 export { claimKey, claimsOf, oldCodeKeys, oldCodePrefix, purchasesOf } from './order-texts'
 export type { Division } from './packs'
 export { passwordMark, presenterIn, type User } from './people'
-export type { Envelope } from './pick-ups'
+export type { CollectionEnvelope } from './pick-ups'
 export { printable } from './printable'
 export { type RestoreEpoch, restoreEpochKey } from './recovery'
 export type { StoredSigner } from './signing'
 export type {
   AuditRecord,
-  Deed,
+  AuditedAction,
   RunningTask,
   StoredLostSale,
   StoredPresence,
   StoredShown,
   StoredTerminal,
 } from './terminals'
-export type { Traits } from './traits'
+export type { AggregateTraits } from './traits'
 export { planKey } from './venue'
 export type { WaitingListEntry } from './waiting'

@@ -1,5 +1,5 @@
 import { mailCode, unconfirmed } from './accounts'
-import type { Aggregate, Problem } from './aggregate'
+import type { Aggregate, DecodeProblem } from './aggregate'
 import { apiCall, apiSession } from './api'
 import { pickup } from './audience'
 import { rung } from './cancelling'
@@ -138,7 +138,7 @@ export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } 
 export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
 
 /** What is wrong with a stored value, or undefined when its kind can read it. */
-export function problemWith(key: string, text: string): { problem: Problem; detail: string } | undefined {
+export function problemWith(key: string, text: string): { problem: DecodeProblem; detail: string } | undefined {
   const kind = kindOf(key)
   if (!kind) return { problem: 'unknown-key', detail: 'no kind of key has this name' }
   const decoded = kind.decode(text)

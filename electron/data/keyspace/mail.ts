@@ -58,9 +58,9 @@ export const outbox = aggregate('outbox', ['shelf', 'dueAt', 'about', 'mailId'],
 })
 
 /** `trouble` has the messages that a person should look at. */
-export type Shelf = 'waiting' | 'sending' | 'trouble' | 'done'
+export type MailFolder = 'waiting' | 'sending' | 'trouble' | 'done'
 
-function shelfOf({ state, isSettled }: StoredMail): Shelf {
+function shelfOf({ state, isSettled }: StoredMail): MailFolder {
   if (state === 'waiting' || state === 'sending') return state
   return (state === 'uncertain' || state === 'bounced') && !isSettled ? 'trouble' : 'done'
 }

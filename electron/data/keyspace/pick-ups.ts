@@ -33,4 +33,4 @@ export const envelope = aggregate(
     since: '0.11.0',
   },
 )
-export type Envelope = ReturnType<typeof envelope.read>
+export type CollectionEnvelope = ReturnType<typeof envelope.read>

@@ -211,7 +211,7 @@ export const deed = z.looseObject({
   subject: z.string(),
   detail: z.record(z.string(), z.unknown()),
 })
-export type Deed = z.infer<typeof deed>
+export type AuditedAction = z.infer<typeof deed>
 
 /** A deed in its terminal's trail. `hash` covers the record and the hash before it, so that a missing one is seen. */
 export const audit = aggregate(

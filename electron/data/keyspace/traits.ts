@@ -1,5 +1,5 @@
 /** What the rest of the application must know of a kind of key. No kind compiles without it. */
-export interface Traits<Part extends string = string> {
+export interface AggregateTraits<Part extends string = string> {
   /** Every till keeps all keys of the kind in its replica, from its start on. */
   kept: boolean
   /**
@@ -32,4 +32,4 @@ export interface Traits<Part extends string = string> {
 }
 
 /** The traits of a kind whose parts are not known. */
-export type AnyTraits = Omit<Traits, 'person'> & { person: Traits<never>['person'] }
+export type AnyTraits = Omit<AggregateTraits, 'person'> & { person: AggregateTraits<never>['person'] }

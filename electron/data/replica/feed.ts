@@ -14,7 +14,7 @@ const remembered = 1_000
 /** A reader this far behind gets one snapshot instead of everything it missed. */
 const queueLimit = 2_000
 
-interface Reader<C> {
+interface FeedSubscriber<C> {
   queue: { revision: number; value: C }[]
   /** Set when changes are missing from the queue, so the reader needs a snapshot. */
   startOver: boolean
@@ -26,7 +26,7 @@ interface Reader<C> {
  * changes; revisions passed to `publish` never decrease.
  */
 export class Feed<S, C> {
-  readonly #readers = new Set<Reader<C>>()
+  readonly #readers = new Set<FeedSubscriber<C>>()
   #past: { revision: number; value: C }[] = []
   /** A reader at this revision or later can resume from `#past`. */
   #knownSince: number
@@ -70,7 +70,7 @@ export class Feed<S, C> {
     resume: Resume | undefined,
     signal: AbortSignal | undefined,
   ): AsyncGenerator<FeedItem<S, C>, void> {
-    const reader: Reader<C> = { queue: [], startOver: false, wake: () => {} }
+    const reader: FeedSubscriber<C> = { queue: [], startOver: false, wake: () => {} }
     const stopped = () => signal?.aborted === true
     const wakeUp = () => reader.wake()
     const { epoch, revision } = this.now()

@@ -1,4 +1,4 @@
-import type { Part } from '../../cluster/etcd/watch'
+import type { SnapshotSelector } from '../../cluster/etcd/watch'
 import { allKinds, keyspace } from '../keyspace'
 import { shelvedIn, shelvedKinds } from './shelf'
 import type { ReplicaState } from './state'
@@ -20,14 +20,14 @@ export function readNext(
   state: ReplicaState,
   staysLoaded: (eventId: string) => boolean,
   nowMs: number,
-): Part[] {
+): SnapshotSelector[] {
   const isShelved = shelvedIn(state, nowMs)
   const loaded: string[] = []
   for (const [eventId, inventory] of state.inventories)
     if (isShelved(inventory.event?.value) && !staysLoaded(eventId)) inventory.unloaded = true
     else loaded.push(eventId)
 
-  const instead = new Map<string, Part[]>(readFirst.map(prefix => [prefix, []]))
+  const instead = new Map<string, SnapshotSelector[]>(readFirst.map(prefix => [prefix, []]))
   if (loaded.length < state.inventories.size)
     for (const kind of shelvedKinds)
       instead.set(

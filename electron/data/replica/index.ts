@@ -1,7 +1,7 @@
 import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
 import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
-import { type Change, ClusterFailure, type Connection } from '../../cluster/etcd/model'
-import { type Mirror, type MirrorState, mirror, type Picture } from '../../cluster/etcd/watch'
+import { type KeyValueChange, ClusterFailure, type Connection } from '../../cluster/etcd/model'
+import { type Mirror, type MirrorState, mirror, type MirrorTarget } from '../../cluster/etcd/watch'
 import type { Log } from '../../platform/logging/log'
 import { keepBasketEnds } from './basket-ends'
 import { Feed } from './feed'
@@ -13,7 +13,7 @@ import { createEventSearch, type EventQuery } from './search'
 import { emptyState, nothingTouched, type ReplicaState, type Touched } from './state'
 import { inventoryChange, inventoryView, listedEvent, summarise } from './views'
 
-export { type Told, toldState } from '../../platform/told-state'
+export { type ObservableState, toldState } from '../../platform/told-state'
 export { withEventsNow } from './as-now'
 export { takenIn, unloadedUntil } from './counts'
 export { placeIn } from './event-place'
@@ -23,9 +23,9 @@ export { conflictsIn, lostSalesIn, missingSalesIn, restoreEpochIn } from './miss
 export { notOffered } from './not-offered'
 export { hasFreePlace, placesLeftOf, priceFromMinor } from './on-offer'
 export { freeSlots, stateOf } from './packed-claims'
-export { type NeededFree, type PlaceFound, placeAt, rivalsOf, typesSelling } from './places'
+export { type RequiredPlace, type PlaceFound, placeAt, rivalsOf, typesSelling } from './places'
 export { planOf, sectionOf, stagesOf } from './seating'
-export { loadedEvents, type Shelf, shelvedBy } from './shelf'
+export { loadedEvents, type ArchiveBoundary, shelvedBy } from './shelf'
 export { rivalSlots, shownState, shownText } from './shown-slots'
 export type { AreaState, BasketEndDetail, EventInventory, ReplicaState, Touched, Versioned } from './state'
 export { keptOf } from './state'
@@ -103,7 +103,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   )
 
   /** Builds a new picture while the old one is still shown. The raw keys are not kept. */
-  const beginPicture = (): Picture => {
+  const beginPicture = (): MirrorTarget => {
     const next = emptyState()
     const touched = { ...nothingTouched(), anew: true }
     return {
@@ -136,7 +136,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     for (const listener of listeners) listener(touched, state.revision)
   }
 
-  const takeChanges = (revision: number, changes: readonly Change[]) => {
+  const takeChanges = (revision: number, changes: readonly KeyValueChange[]) => {
     const touched = nothingTouched()
     for (const change of changes) if (!opening.holdsBack(change)) apply(state, change, touched)
     state.revision = revision
@@ -153,7 +153,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     for (const listener of listeners) listener(touched, revision)
   }
 
-  const takeOpened = (eventId: string, changes: Iterable<Change>) => {
+  const takeOpened = (eventId: string, changes: Iterable<KeyValueChange>) => {
     const { revision } = state
     const touched = nothingTouched()
     beginLoading(inventoryOf(state, eventId))

@@ -1,4 +1,4 @@
-import type { Change, Connection } from '../../cluster/etcd/model'
+import type { KeyValueChange, Connection } from '../../cluster/etcd/model'
 import { eventOfPlace, shelvedIn, shelvedKinds } from './shelf'
 import type { ReplicaState, Touched } from './state'
 
@@ -11,7 +11,7 @@ interface OpeningOptions {
   state(): ReplicaState
   now(): number
   /** Applies all claims of an unloaded event. */
-  onRead(eventId: string, changes: Iterable<Change>): void
+  onRead(eventId: string, changes: Iterable<KeyValueChange>): void
 }
 
 /**
@@ -21,14 +21,14 @@ interface OpeningOptions {
 export function createOpening({ connection, state, now, onRead }: OpeningOptions) {
   const opened = new Set<string>()
   /** The events that are being read, with the changes that the watch has brought meanwhile. */
-  const reading = new Map<string, { meanwhile: Change[]; done: Promise<void> }>()
+  const reading = new Map<string, { meanwhile: KeyValueChange[]; done: Promise<void> }>()
   let isClosed = false
   const isUnloaded = (eventId: string) => state().inventories.get(eventId)?.unloaded === true
 
   /** A read is at least as new as the replica. Where it is newer, the watch repeats changes, and ends at the same state. */
-  async function read(eventId: string, meanwhile: readonly Change[]): Promise<void> {
+  async function read(eventId: string, meanwhile: readonly KeyValueChange[]): Promise<void> {
     const picture = state()
-    const newest = new Map<string, Change>()
+    const newest = new Map<string, KeyValueChange>()
     let revision: number | undefined
     for (const kind of shelvedKinds)
       for await (const page of connection.pages(kind.prefix(eventId), { revision })) {
@@ -45,7 +45,7 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
     opened.add(eventId)
     while (isUnloaded(eventId)) {
       if (!reading.has(eventId)) {
-        const meanwhile: Change[] = []
+        const meanwhile: KeyValueChange[] = []
         const done = read(eventId, meanwhile).finally(() => reading.delete(eventId))
         reading.set(eventId, { meanwhile, done })
       }
@@ -74,7 +74,7 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
     /** Whether an event is waiting to be loaded. */
     isBusy: () => [...opened].some(isUnloaded),
     /** @returns whether the change is of a place of an unloaded event. It is applied when that event is loaded. */
-    holdsBack(change: Change): boolean {
+    holdsBack(change: KeyValueChange): boolean {
       const eventId = eventOfPlace(change.key)
       if (eventId === undefined || !isUnloaded(eventId)) return false
       reading.get(eventId)?.meanwhile.push(change)

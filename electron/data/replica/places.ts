@@ -45,13 +45,13 @@ export function typesSelling(state: ReplicaState, place: Place): TicketType[] {
 }
 
 /** A place that must have no claim. It is a requested place itself, or the rival that `ends` one. */
-export type NeededFree = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
+export type RequiredPlace = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
   placeLabel: string
   ends?: EndedPlace
 }
 
 /** The rivals of a place. A transaction that claims the place must compare that they have no claim. */
-export function rivalsOf(state: ReplicaState, place: Omit<NeededFree, 'ends'>): NeededFree[] {
+export function rivalsOf(state: ReplicaState, place: Omit<RequiredPlace, 'ends'>): RequiredPlace[] {
   const { eventId, areaId, slot, placeLabel } = place
   const inventory = state.inventories.get(eventId)
   const kept = inventory?.areas.get(areaId)

@@ -1,13 +1,13 @@
 import type { Drawer } from '#shared/drawers/shift'
 import { type ClaimState, slotState } from '#shared/selling/occupancy'
-import type { Change, KeyValue } from '../../cluster/etcd/model'
+import type { KeyValueChange, KeyValue } from '../../cluster/etcd/model'
 import {
   type Claim,
   isOfLaterKind,
   keyspace,
   kindAndParts,
   type LogQuestion,
-  type Pickup,
+  type KioskCollection,
   passwordMark,
   presenterIn,
   type StoredBasket,
@@ -35,7 +35,7 @@ interface Projection {
 }
 
 /** Takes one change into `state` and notes in `touched` what it touched. */
-export function apply(state: ReplicaState, change: Change, touched: Touched): void {
+export function apply(state: ReplicaState, change: KeyValueChange, touched: Touched): void {
   state.revision = Math.max(state.revision, change.revision)
   const { kind, parts } = kindAndParts(change.key) ?? { parts: [] }
   const projection = kind && (projections[kind.name] ?? (kind.traits.kept ? asStored : undefined))
@@ -288,7 +288,7 @@ const projections: Partial<Record<string, Projection>> = {
   ),
   [keyspace.pickup.name]: record(
     (s, [orderId = '']) => ({ map: s.pickups, at: orderId }),
-    value => value as Pickup,
+    value => value as KioskCollection,
     () => {},
   ),
   config: record(

@@ -4,13 +4,13 @@ import type { ReplicaState } from './state'
 import { settingOf } from './venue-settings'
 
 /** What `config:shelf` says. docs/internals/cluster.md explains it. */
-export type Shelf = Pick<ReturnType<typeof keyspace.config.shelf.read>, 'before' | 'except' | 'users'>
+export type ArchiveBoundary = Pick<ReturnType<typeof keyspace.config.shelf.read>, 'before' | 'except' | 'users'>
 
 /** The kinds of key that a till reads of a shelved event only when it is opened. Their keys begin with the event's id. */
 export const shelvedKinds = [keyspace.claim, keyspace.lent]
 
 /** @returns whether an event is shelved. One that is listed at `nowMs` never is, whatever another till's clock has said. */
-export function shelvedBy(shelf: Shelf | undefined, nowMs: number): (event: Event | undefined) => boolean {
+export function shelvedBy(shelf: ArchiveBoundary | undefined, nowMs: number): (event: Event | undefined) => boolean {
   if (!shelf) return () => false
   const beforeMs = Math.min(nowMs, Date.parse(shelf.before))
   const except = new Set(shelf.except)

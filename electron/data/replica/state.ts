@@ -10,7 +10,7 @@ import type { UserSummary } from '#shared/users/contract'
 import type {
   LentBlock,
   LogQuestion,
-  Pickup,
+  KioskCollection,
   StoredBasket,
   StoredLostSale,
   StoredPresence,
@@ -102,7 +102,7 @@ export interface ReplicaState {
   /** What tills sold and a restored cluster has forgotten, by key. */
   lostSales: Map<string, StoredLostSale>
   /** What the kiosks are selling or printing, or have left to the counter, by order id. */
-  pickups: Map<string, Pickup>
+  pickups: Map<string, KioskCollection>
   /** The kinds that are kept as they are stored: by the kind's name, then by key. */
   kept: Map<string, Map<string, unknown>>
   unreadable: Map<string, UnreadableValue>

@@ -1,4 +1,4 @@
-import { type AudienceRules, usualAudienceRules } from '#shared/audience/audience'
+import { type KioskRules, usualAudienceRules } from '#shared/audience/audience'
 import { type DrawerRules, usualRules } from '#shared/drawers/shift'
 import { type HoldRules, usualHoldRules } from '#shared/house-seats/rules'
 import type { Charges } from '#shared/selling/charges'
@@ -6,14 +6,14 @@ import { formatVersions, keyspace } from '../keyspace'
 import type { ReplicaState } from './state'
 
 type Config = typeof keyspace.config
-type Settings = Pick<ReplicaState, 'settings'>
+type ReplicaSettings = Pick<ReplicaState, 'settings'>
 
 /** A setting as this terminal shows it; undefined where it is absent or unreadable. */
-export const settingOf = <Name extends keyof Config>({ settings }: Settings, name: Name) =>
+export const settingOf = <Name extends keyof Config>({ settings }: ReplicaSettings, name: Name) =>
   settings.get(keyspace.config[name].key()) as ReturnType<Config[Name]['read']> | undefined
 
 /** The tax and the fee that the venue and its productions put on tickets. */
-export function venueCharges(state: Settings): Charges {
+export function venueCharges(state: ReplicaSettings): Charges {
   const { tax, fee, roundsEuro } = settingOf(state, 'selling') ?? {}
   const { productions } = settingOf(state, 'charges') ?? {}
   return {
@@ -24,14 +24,14 @@ export function venueCharges(state: Settings): Charges {
   }
 }
 
-export const venueFormatVersion = (state: Settings): number =>
+export const venueFormatVersion = (state: ReplicaSettings): number =>
   settingOf(state, 'level')?.level ?? formatVersions.first
 
-export const drawerRulesOf = (state: Settings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
+export const drawerRulesOf = (state: ReplicaSettings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
 
-export const holdRulesOf = (state: Settings): HoldRules => settingOf(state, 'holds')?.rules ?? usualHoldRules
+export const holdRulesOf = (state: ReplicaSettings): HoldRules => settingOf(state, 'holds')?.rules ?? usualHoldRules
 
-export const audienceRulesOf = (state: Settings): AudienceRules =>
+export const audienceRulesOf = (state: ReplicaSettings): KioskRules =>
   settingOf(state, 'audience') ?? usualAudienceRules
 
 /** The currency of new events and shifts: the one in the settings, else that of an event. */
@@ -46,7 +46,7 @@ export function venueCurrency(state: Pick<ReplicaState, 'settings' | 'inventorie
  * A link to the kiosk that works outside the venue. Undefined where the venue has named no public address.
  * @param path begins with a slash
  */
-export function publicLink(state: Settings, path: string): string | undefined {
+export function publicLink(state: ReplicaSettings, path: string): string | undefined {
   const address = settingOf(state, 'publicAddress')
   return address && address.url + path
 }

@@ -1,10 +1,10 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, it, onTestFinished } from 'vitest'
-import { append, type Row, typeOf } from './append'
-import { type Column, count, day, flag, instant, minor, optional, text } from './schema/column'
+import { append, type WarehouseRow, typeOf } from './append'
+import { type WarehouseColumn, count, day, flag, instant, minor, optional, text } from './schema/column'
 
 /** Appends the values to a table of one column, and reads them back as DuckDB prints them. */
-async function through(column: Column, values: readonly unknown[], select = 'own::VARCHAR') {
+async function through(column: WarehouseColumn, values: readonly unknown[], select = 'own::VARCHAR') {
   const database = await DuckDBInstance.create(':memory:')
   onTestFinished(() => database.closeSync())
   const writer = await database.connect()
@@ -12,7 +12,7 @@ async function through(column: Column, values: readonly unknown[], select = 'own
   await append(
     writer,
     { name: 'rows', columns: { own: column } },
-    values.map((value): Row => ({ own: value })),
+    values.map((value): WarehouseRow => ({ own: value })),
   )
   return (await writer.runAndReadAll(`SELECT ${select} FROM rows ORDER BY rowid`)).getRows().flat()
 }

@@ -14,15 +14,15 @@ import {
   VARCHAR,
 } from '@duckdb/node-api'
 import duckdb, { type Vector } from '@duckdb/node-bindings'
-import type { Column, ColumnKind, Table } from './schema/column'
+import type { WarehouseColumn, ColumnKind, WarehouseTable } from './schema/column'
 
-export type Row = Readonly<Record<string, unknown>>
+export type WarehouseRow = Readonly<Record<string, unknown>>
 
 /** DuckDB's own chunk size. */
 const chunkRows = 2_048
 
 /** The bytes of a column. A missing value is all zeros: 0, false, the empty text, or the start of 1970. */
-type Layout = (
+type VectorEncoder = (
   values: readonly unknown[],
   vector: Vector,
 ) => Int32Array<ArrayBuffer> | Uint8Array<ArrayBuffer>
@@ -94,7 +94,7 @@ function flags(values: readonly unknown[]) {
   return data
 }
 
-const kinds: Record<ColumnKind, { type: DuckDBType; layout: Layout }> = {
+const kinds: Record<ColumnKind, { type: DuckDBType; layout: VectorEncoder }> = {
   text: { type: VARCHAR, layout: texts },
   count: { type: INTEGER, layout: int32s },
   minor: { type: BIGINT, layout: int64s(1) },
@@ -115,7 +115,7 @@ function markMissing(values: readonly unknown[], vector: Vector): void {
   duckdb.copy_data_to_vector_validity(vector, 0, present.buffer, 0, present.length)
 }
 
-function fill(vector: Vector, { kind, isOptional }: Column, values: readonly unknown[]): void {
+function fill(vector: Vector, { kind, isOptional }: WarehouseColumn, values: readonly unknown[]): void {
   const data = kinds[kind].layout(values, vector)
   duckdb.copy_data_to_vector(vector, 0, data.buffer, 0, data.byteLength)
   if (isOptional) markMissing(values, vector)
@@ -124,8 +124,8 @@ function fill(vector: Vector, { kind, isOptional }: Column, values: readonly unk
 /** A value that an earlier build did not write becomes zero, unless it is optional: one order must not break all reports. */
 export async function append(
   writer: DuckDBConnection,
-  table: Pick<Table, 'name' | 'columns'>,
-  rows: readonly Row[],
+  table: Pick<WarehouseTable, 'name' | 'columns'>,
+  rows: readonly WarehouseRow[],
 ): Promise<void> {
   if (rows.length === 0) return
   const columns = Object.entries(table.columns)

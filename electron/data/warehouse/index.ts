@@ -2,11 +2,11 @@ import { Refusal } from '#shared/contract/refusals'
 import type { WarehouseState } from '#shared/reports/contract'
 import type { Log } from '../../platform/logging/log'
 import { type OwnProcess, startProcess } from '../../platform/processes'
-import { type Told, toldState } from '../replica'
+import { type ObservableState, toldState } from '../replica'
 import type { FromWarehouse, ToWarehouse, WarehouseCalls, WarehousePlan } from './protocol'
 
 /** This terminal's reporting copy. A separate process keeps it, and starts at the first request. */
-export interface Warehouse extends WarehouseCalls, Told<WarehouseState> {
+export interface Warehouse extends WarehouseCalls, ObservableState<WarehouseState> {
   /** The process, while there is one. */
   pid(): number | undefined
   /** Call when the cluster's endpoints or credentials have changed. */
@@ -14,14 +14,14 @@ export interface Warehouse extends WarehouseCalls, Told<WarehouseState> {
   close(): Promise<void>
 }
 
-interface Asked {
+interface PendingRequest {
   resolve(value: unknown): void
   reject(problem: unknown): void
 }
 
 /** @param plan returns the current settings for the process */
 export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse {
-  const asked = new Map<number, Asked>()
+  const asked = new Map<number, PendingRequest>()
   const { set: setState, ...told } = toldState<WarehouseState>({ phase: 'opening' })
   let child: OwnProcess<ToWarehouse> | undefined
   let lastId = 0

@@ -3,9 +3,9 @@ import type { Connection } from '../../cluster/etcd/model'
 import { mirror } from '../../cluster/etcd/watch'
 import type { Log } from '../../platform/logging/log'
 import { type Aggregate, keyspace, prefixEnd } from '../keyspace'
-import { type Telling, tellings } from './facts/rows'
+import { type FactSource, tellings } from './facts/rows'
 import type { AnyTable } from './schema/tables'
-import type { Position, Replacement, Store } from './store'
+import type { WarehousePosition, Replacement, Store } from './store'
 import { withBlocks } from './with-blocks'
 
 /** How far the warehouse is. `rebuilding`: everything is read anew, `done` of about `total` records so far. */
@@ -58,7 +58,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
   const waiting = new Set<() => void>()
   let written = 0
   let pending = new Map<string, Latest>()
-  let position: Position | undefined
+  let position: WarehousePosition | undefined
   let writtenAt = Number.NEGATIVE_INFINITY
   let timer: ReturnType<typeof setTimeout> | undefined
   let isOver = false
@@ -267,11 +267,11 @@ function replacementsOf(
 const isOfVenue = (key: string) =>
   key.startsWith(keyspace.venue.prefix()) || key === keyspace.config.venue.key()
 
-function tellingOf(key: string): Telling | undefined {
+function tellingOf(key: string): FactSource | undefined {
   return tellings.get(key.slice(0, key.indexOf(':')))
 }
 
-const staysWhenOver = ({ tables }: Telling) => tables.some(table => table.endsIn !== undefined)
+const staysWhenOver = ({ tables }: FactSource) => tables.some(table => table.endsIn !== undefined)
 
 function readValue(kind: Aggregate, text: string): unknown {
   const decoded = kind.decode(text)

@@ -2,14 +2,14 @@ import type { Order } from '#shared/orders/order'
 import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
 import type { Connection } from '../../cluster/etcd/model'
 import type { Log } from '../../platform/logging/log'
-import type { Row } from './append'
+import type { WarehouseRow } from './append'
 import { factsOf, orderTables, rowsByTable } from './facts/order-facts'
 import { startLoader } from './loader'
 import { readReports } from './reports/read'
 import { openStore, type Store } from './store'
-import { type VenueDays, venueDays } from './venue-days'
+import { type VenueCalendar, venueDays } from './venue-days'
 
-export interface Copy extends Omit<VenueDays, 'name'> {
+export interface WarehouseSnapshot extends Omit<VenueCalendar, 'name'> {
   store: Store
   revision: number
 }
@@ -18,7 +18,7 @@ export interface Copy extends Omit<VenueDays, 'name'> {
 export async function withCopyNow<T>(
   connection: Connection,
   log: Log,
-  work: (copy: Copy) => Promise<T>,
+  work: (copy: WarehouseSnapshot) => Promise<T>,
 ): Promise<T> {
   const { revision: now } = await connection.range('', '\0', { limit: 1 })
   const { name, momentOf, currency } = await venueDays(connection)
@@ -48,7 +48,7 @@ export async function readNow(
 
 /** Reduces such a copy from `all` orders to those in `kept`. */
 export function keepOnly(
-  { store, momentOf }: Copy,
+  { store, momentOf }: WarehouseSnapshot,
   all: readonly Order[],
   kept: readonly Order[],
 ): Promise<void> {
@@ -58,7 +58,7 @@ export function keepOnly(
     Object.values(orderTables).map(table => ({
       table,
       gone,
-      rows: rows.flatMap<Row>(([own, some]) => (own === table ? some : [])),
+      rows: rows.flatMap<WarehouseRow>(([own, some]) => (own === table ? some : [])),
     })),
   )
 }

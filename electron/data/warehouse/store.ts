@@ -6,12 +6,12 @@ import {
   TIMESTAMP,
   VARCHAR,
 } from '@duckdb/node-api'
-import { append, type Row, typeOf } from './append'
+import { append, type WarehouseRow, typeOf } from './append'
 import { type AnyTable, sales, schemaVersion, tables } from './schema/tables'
 import { openStoreFile, type StoreFile } from './store-file'
 
 /** The revision up to which the warehouse has the cluster's changes. */
-export interface Position {
+export interface WarehousePosition {
   clusterId: string
   revision: number
 }
@@ -21,7 +21,7 @@ export interface Replacement {
   table: AnyTable
   /** The keys whose rows are deleted. Keys that cannot have rows yet may be omitted. */
   gone: readonly string[]
-  rows: readonly Row[]
+  rows: readonly WarehouseRow[]
   /** For a table with `endsIn`: the keys whose rows are kept and marked as ended, including rows just written. */
   ended?: readonly string[]
 }
@@ -29,11 +29,11 @@ export interface Replacement {
 /** The file with the reporting copy. One process has it open. */
 export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
   /** Undefined if the store is empty, half built, or made for another schema version or venue time. */
-  position(): Promise<Position | undefined>
+  position(): Promise<WarehousePosition | undefined>
   /** Empties the store. It has no position until `write` is given one. */
   clear(): Promise<void>
   /** Writes all or nothing; with the position, if one is given. */
-  write(replacements: readonly Replacement[], position?: Position): Promise<void>
+  write(replacements: readonly Replacement[], position?: WarehousePosition): Promise<void>
   /** Runs `work` on its own connection, which sees a consistent snapshot. */
   read<T>(work: (connection: DuckDBConnection) => Promise<T>): Promise<T>
   close(): void

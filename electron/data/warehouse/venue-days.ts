@@ -3,7 +3,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, prefixEnd } from '../keyspace'
 
 /** How this venue maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
-export interface VenueDays {
+export interface VenueCalendar {
   name: string
   momentOf(at: number): VenueMoment
   /** The one in its settings. */
@@ -11,7 +11,7 @@ export interface VenueDays {
 }
 
 /** By the clock of the venue that this cluster sells for; by UTC before it has one. */
-export async function venueDays(connection: Connection): Promise<VenueDays> {
+export async function venueDays(connection: Connection): Promise<VenueCalendar> {
   const chosen = await connection.get(keyspace.config.venue.key())
   const prefix = keyspace.venue.prefix()
   const { kvs } = await connection.range(prefix, prefixEnd(prefix))

@@ -20,7 +20,7 @@ export interface AppWindow {
 export type Showing = Pick<Flags, 'dataDir' | 'window'>
 
 /** Why no window can be opened; the address has to be opened by hand. */
-export type NoWindow = 'noDisplay' | 'noBrowser' | 'browserFailed'
+export type NoWindowReason = 'noDisplay' | 'noBrowser' | 'browserFailed'
 
 /**
  * Opens the application in a window of its own, with a browser profile of its own, so that no extension and no
@@ -31,7 +31,7 @@ export async function openAppWindow(
   { dataDir, window: isKiosk }: Showing,
   address: string,
   closing?: AbortSignal,
-): Promise<AppWindow | NoWindow> {
+): Promise<AppWindow | NoWindowReason> {
   if (!platform.session.hasDisplay()) return 'noDisplay'
   const browser = findBrowser()
   if (!browser) return openInDefaultBrowser(await openingPage(join(dataDir, 'browser'), address))
@@ -48,7 +48,7 @@ export async function openAppWindow(
   return { ended, isOwn: true }
 }
 
-async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindow> {
+async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindowReason> {
   return (await platform.session.open(page)) ? { ended: Promise.resolve(false), isOwn: false } : 'noBrowser'
 }
 

@@ -9,7 +9,7 @@ import type { PageFiles } from '../../application/web/serving/page-files'
 import { serveFiles } from '../../application/web/serving/serve-files'
 import { serveSockets } from '../../application/web/serving/serve-sockets'
 import type { Log } from '../../platform/logging/log'
-import { countPages, type Pages } from './pages'
+import { countPages, type PageTracker } from './pages'
 
 export interface BrowserHostOptions {
   /** 0 picks a free port. */
@@ -26,7 +26,7 @@ export interface BrowserHostOptions {
 export interface BrowserHost {
   /** The URL to open in a browser, including the token. */
   address: string
-  pages: Pages
+  pages: PageTracker
   close(): Promise<void>
 }
 

@@ -1,7 +1,7 @@
 import { keptIn } from '../../cluster/data-folder'
 import { type BrowserHost, type BrowserHostOptions, PortTaken, startBrowserHost } from '.'
 
-type Options = Omit<BrowserHostOptions, 'port' | 'token'>
+type OwnAddressOptions = Omit<BrowserHostOptions, 'port' | 'token'>
 
 /**
  * Starts the host at the address that this data folder used last. Open pages then find their till again, and the
@@ -13,7 +13,7 @@ type Options = Omit<BrowserHostOptions, 'port' | 'token'>
 export async function startAtOwnAddress(
   dataDir: string,
   port: number,
-  options: Options,
+  options: OwnAddressOptions,
 ): Promise<BrowserHost> {
   const kept = keptIn(dataDir).browserHost
   const last = await kept.read()
@@ -27,7 +27,7 @@ export async function startAtOwnAddress(
 async function startAt(
   port: number,
   last: { port: number; token?: string | undefined } | undefined,
-  options: Options,
+  options: OwnAddressOptions,
 ): Promise<BrowserHost> {
   if (!last || (port !== 0 && port !== last.port)) return startBrowserHost({ ...options, port })
   try {

@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events'
 import type { WebSocketServer } from 'ws'
 
 /** The pages that are connected to a browser host. */
-export interface Pages {
+export interface PageTracker {
   /** How many have connected so far. */
   readonly seen: number
   /** Resolves when more than `seen` pages have connected. */
@@ -11,7 +11,7 @@ export interface Pages {
   gone(forMs: number): Promise<void>
 }
 
-export function countPages(sockets: WebSocketServer): Pages {
+export function countPages(sockets: WebSocketServer): PageTracker {
   const changes = new EventEmitter()
   let seen = 0
   sockets.on('connection', socket => {

@@ -2,7 +2,7 @@ import type { Message } from '#shared/base/message'
 import { inSystemLanguage } from '#shared/languages/all'
 import { coded, englishOf } from '#shared/languages/coded'
 import { platform } from '../../platform/os'
-import type { NoWindow } from './app-window'
+import type { NoWindowReason } from './app-window'
 
 export const say = (sentence: string): void => void process.stderr.write(`${sentence}\n`)
 
@@ -11,7 +11,7 @@ export function print(line: string): Promise<void> {
   return new Promise(resolve => process.stdout.write(`${line}\n`, () => resolve()))
 }
 
-export async function sayAddress(why: NoWindow, address: string): Promise<void> {
+export async function sayAddress(why: NoWindowReason, address: string): Promise<void> {
   const sentence = coded.start[why]()
   const { port } = new URL(address)
   say(englishOf(sentence))

@@ -6,7 +6,7 @@ import { systemClock } from '../../platform/clock'
 import { makeApiKey } from '../../services/api/keys'
 import { reachesNow } from '../../terminal/format-version'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure } from './command'
+import { type CliCommand, CommandFailure } from './command'
 import { commandActor, commandAuditLog } from './trail'
 
 const problems: Record<string, string> = {
@@ -16,7 +16,7 @@ const problems: Record<string, string> = {
   sharePercent: '--share must be a number from 1 to 100.',
 }
 
-export const apiKeyCommand: Command = {
+export const apiKeyCommand: CliCommand = {
   usage: 'NAME --task TASK [--per-minute N] [--share N]',
   help: `Creates an API key and prints it. The key is shown only once.
 

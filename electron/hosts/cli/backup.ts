@@ -8,12 +8,12 @@ import { saveSnapshot } from '../../cluster/etcd/backup/snapshot-file'
 import { obtainEtcd } from '../../cluster/etcd/local'
 import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
-import type { Command } from './command'
+import type { CliCommand } from './command'
 import { checkTarget, fileOf } from './file-argument'
 import { progressLines } from './progress'
 
 /** `cli backup FILE`: saves the whole cluster to one file and verifies that file. */
-export const backupCommand: Command = {
+export const backupCommand: CliCommand = {
   usage: 'FILE',
   help: `Saves the whole cluster to FILE, then verifies the backup by restoring it to a temporary cluster and auditing it. Sales
 can continue meanwhile. An existing FILE is only replaced once the new one is complete. The exit status is 0 only if the

@@ -10,11 +10,11 @@ import { readNow } from '../../data/warehouse/read-now'
 import { mkdir } from '../../platform/os/file-system'
 import { readAccounts } from '../../services/reports/accounts'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure } from './command'
+import { type CliCommand, CommandFailure } from './command'
 import { givenFilter, withDays } from './report-filter'
 
 /** `cli bookings`: prints the accountant's file. */
-export const bookingsCommand: Command = {
+export const bookingsCommand: CliCommand = {
   usage: '[--from DAY --until DAY] [--currency CODE] [--layout NAME] [--out FOLDER]',
   help: `Prints the journal entries for your accountant as CSV. The file is the same as the one saved from the application, and
 uses the venue's accounts and accounting language. Debits are positive, and each day balances to zero.

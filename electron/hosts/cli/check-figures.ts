@@ -1,10 +1,10 @@
 import { checkFigures, traced } from '../../checks/report-check'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure } from './command'
+import { type CliCommand, CommandFailure } from './command'
 import { beginsAgain, progressLines } from './progress'
 
 /** `cli check-figures`: has the report check recompute a venue's reports from its orders. */
-export const checkFiguresCommand: Command = {
+export const checkFiguresCommand: CliCommand = {
   usage: '',
   help: `Uses independent code to recalculate the reports from the orders, and the Z reports and floats from the orders and cash
 movements. Lists every figure that differs, and traces the first ${traced.differences} report differences to the orders that cause them.

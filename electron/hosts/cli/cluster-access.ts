@@ -30,7 +30,7 @@ import { untilDemoLoaded } from './demo-wait'
 /** How long to wait for a starting application to publish its cluster's endpoints. */
 const startingMs = 60_000
 
-export interface Access extends Pick<Invocation, 'flags' | 'io'>, Partial<Pick<Invocation, 'signal'>> {
+export interface ClusterAccessOptions extends Pick<Invocation, 'flags' | 'io'>, Partial<Pick<Invocation, 'signal'>> {
   /** The command adds data, so it may begin a new data folder. Any other would answer for an empty venue. */
   makesFolder?: boolean
   /** The data folder's own cluster, even if it has a saved access to another. */
@@ -42,7 +42,7 @@ export interface Access extends Pick<Invocation, 'flags' | 'io'>, Partial<Pick<I
  * the data folder's own. The last is started for `work` and stopped afterwards. If a till is loading the demo, `work` waits for it.
  */
 export async function withCluster<T>(
-  { flags, io, signal, makesFolder = false, isOwn = false }: Access,
+  { flags, io, signal, makesFolder = false, isOwn = false }: ClusterAccessOptions,
   work: (connection: Connection, log: Log) => Promise<T>,
 ): Promise<T> {
   const { endpoints, dataDir } = flags

@@ -1,5 +1,5 @@
 import type { ClusterAccess } from '../../cluster/etcd/access/model'
-import type { Options, Values } from '../launch/options'
+import type { FlagDefinitions, FlagValues } from '../launch/options'
 
 /** Which cluster a command works on, and how it answers. */
 export interface CommonFlags extends ClusterAccess {
@@ -13,7 +13,7 @@ export interface CommonFlags extends ClusterAccess {
 export interface Invocation {
   flags: CommonFlags
   /** The command's own flags, as they were given. */
-  values: Values
+  values: FlagValues
   positionals: readonly string[]
   io: Io
   /** Aborted by the first Ctrl+C. The command should then clean up and return. */
@@ -26,18 +26,18 @@ export interface Io {
   err(line: string): void
 }
 
-export interface Command {
+export interface CliCommand {
   /** The text after the command's name on the first line of its help, such as `[--events N]`. */
   usage: string
   /** The rest of its help: what it does, then its flags. */
   help: string
-  options: Options
+  options: FlagDefinitions
   /** @returns the exit status; 0 only if the command succeeded */
   run(invocation: Invocation): Promise<number>
 }
 
 /** A command that uses neither a data folder nor an existing cluster, so it takes only its own flags. */
-export interface StandaloneCommand extends Omit<Command, 'run'> {
+export interface StandaloneCommand extends Omit<CliCommand, 'run'> {
   isStandalone: true
   run(invocation: Omit<Invocation, 'flags'>): Promise<number>
 }

@@ -1,10 +1,10 @@
-import type { Command, Invocation } from './command'
+import type { CliCommand, Invocation } from './command'
 
 /* Finding nothing is a right answer, so it ends with 0. A script that needs to tell asks for a status of its own. */
 
 const nothingFound = 3
 
-export const foundOptions = { 'fail-if-empty': { type: 'boolean' } } satisfies Command['options']
+export const foundOptions = { 'fail-if-empty': { type: 'boolean' } } satisfies CliCommand['options']
 
 export const foundHelp = `  --fail-if-empty    exits with ${nothingFound} instead of 0 when nothing is found`
 

@@ -1,9 +1,9 @@
-import { type Commands, installedCommands, runCli } from './run'
+import { type CliCommands, installedCommands, runCli } from './run'
 
 /** Runs a command with this process's streams and its Ctrl+C. @returns the exit status */
 export function runInProcess(
   args: readonly string[],
-  commands: Commands = installedCommands,
+  commands: CliCommands = installedCommands,
 ): Promise<number> {
   const stop = new AbortController()
   // A second Ctrl+C ends the process at once, as it does by default.

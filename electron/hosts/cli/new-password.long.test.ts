@@ -11,7 +11,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { hashPassword, passwordFits } from '../../services/users/passwords'
 import { startApp } from '../../tools/testing/app'
-import { type Answer, answerOf } from '../../tools/testing/cli'
+import { type CliResult, answerOf } from '../../tools/testing/cli'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 import { withCluster } from './cluster-access'
 
@@ -27,14 +27,14 @@ afterEach(() => rm(dataDir, { recursive: true, force: true }))
 const run = (...args: string[]) => answerOf(['new-password', ...args, '--data-dir', dataDir])
 
 /** Runs the command as a user does, in its own process. */
-async function runAlone(...args: string[]): Promise<Answer> {
+async function runAlone(...args: string[]): Promise<CliResult> {
   const script = join(import.meta.dirname, '../../tools/cli.ts')
   const line = ['--import', 'tsx', script, 'new-password', ...args, '--data-dir', dataDir]
   const { stdout } = await promisify(execFile)(process.execPath, line)
   return { status: 0, out: stdout.trimEnd().split('\n'), err: [] }
 }
 
-const given = ({ out }: Answer) => JSON.parse(out.at(-1) ?? '') as typeof ines & { password: string }
+const given = ({ out }: CliResult) => JSON.parse(out.at(-1) ?? '') as typeof ines & { password: string }
 
 it('lets an admin in again while the till runs, and signs them out where they were', async () => {
   const cluster = await workerCluster()

@@ -4,11 +4,11 @@ import { keyspace, type User } from '../../data/keyspace'
 import { editUser } from '../../services/users/edit-user'
 import { hashPassword } from '../../services/users/passwords'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure, type Invocation } from './command'
+import { type CliCommand, CommandFailure, type Invocation } from './command'
 import { commandActor, commandAuditLog } from './trail'
 
 /** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
-export const newPasswordCommand: Command = {
+export const newPasswordCommand: CliCommand = {
   usage: '[USERNAME]',
   help: `Resets an admin's password and prints the new one. Use it when no admin can sign in. You can omit USERNAME if there is
 only one admin; if there are several, their usernames are listed. It works whether or not the application is running.

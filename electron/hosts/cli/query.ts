@@ -2,12 +2,12 @@ import { keyspaceQuery } from '#shared/cluster/keyspace-contract'
 import { exampleNames } from '#shared/imports/examples'
 import { queryKeyspace } from '../../services/cluster/query-keyspace'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure } from './command'
+import { type CliCommand, CommandFailure } from './command'
 import { examplesHelp, runExample } from './examples'
 import { foundHelp, foundOptions, statusOfFound } from './found'
 
 /** `cli query JSON`: prints keys and values, now or at a revision. Password hashes are never shown. */
-export const queryCommand: Command = {
+export const queryCommand: CliCommand = {
   usage: 'JSON|EXAMPLE [FIELD=VALUE…] [--fail-if-empty]',
   help: `Prints the keys that match JSON, one JSON value per line; with --json, a single value containing them all.
 

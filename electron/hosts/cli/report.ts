@@ -3,7 +3,7 @@ import { booksText } from '#shared/languages/en/index'
 import { type ReportName, reportNames, reports } from '#shared/reports/reports'
 import { readNow } from '../../data/warehouse/read-now'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure, type Invocation } from './command'
+import { type CliCommand, CommandFailure, type Invocation } from './command'
 import { foundHelp, foundOptions, statusOfFound } from './found'
 import { givenFilter, withDays } from './report-filter'
 
@@ -11,7 +11,7 @@ import { givenFilter, withDays } from './report-filter'
 const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats-packed']
 
 /** `cli report NAME`: prints a report's rows for other programs to read. */
-export const reportCommand: Command = {
+export const reportCommand: CliCommand = {
   usage:
     'NAME [--from DAY --until DAY] [--production ID] [--event ID] [--type NAME] [--currency CODE] [--fail-if-empty]',
   help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, a single value with all rows and

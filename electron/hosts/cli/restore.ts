@@ -26,13 +26,13 @@ import { decryptInto } from '../../services/backups/stick/encrypted-file'
 import { createAuditLog } from '../../terminal/audit-log'
 import { reportBackup } from './audit/report'
 import { withCluster } from './cluster-access'
-import { type Command, CommandFailure, type Invocation } from './command'
+import { type CliCommand, CommandFailure, type Invocation } from './command'
 import { hasStarted, topologyWhen, withNodeAgent } from './computers/with-node-agent'
 import { fileOf } from './file-argument'
 import { progressLines } from './progress'
 
 /** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
-export const restoreCommand: Command = {
+export const restoreCommand: CliCommand = {
   usage: 'FILE [--stick-key DIGITS]',
   help: `Rebuilds the data folder's embedded cluster from FILE, a backup made by \`cli backup\`, the application or etcdctl. If the
 folder has no cluster, one is created. Changes made after the backup are recovered when the tills start. The previous data

@@ -7,9 +7,9 @@ import { BackupFailure } from '../../cluster/etcd/backup/failure'
 import { LocalClusterFailure } from '../../cluster/etcd/local/failure'
 import { ClusterFailure } from '../../cluster/etcd/model'
 import { cliCommand } from '../../platform/installation'
-import { FlagFailure, type Options, readOptions, type Values } from '../launch/options'
+import { FlagFailure, type FlagDefinitions, readOptions, type FlagValues } from '../launch/options'
 import {
-  type Command,
+  type CliCommand,
   CommandFailure,
   type CommonFlags,
   type Io,
@@ -18,9 +18,9 @@ import {
 } from './command'
 
 /** A command is loaded only when it is called, so the others do not slow its start. */
-export type Commands = Record<string, { summary: string; load(): Promise<Command | StandaloneCommand> }>
+export type CliCommands = Record<string, { summary: string; load(): Promise<CliCommand | StandaloneCommand> }>
 
-export const installedCommands: Commands = {
+export const installedCommands: CliCommands = {
   populate: {
     summary: 'fills the cluster with realistic data',
     load: async () => (await import('./populate')).populateCommand,
@@ -91,7 +91,7 @@ const commonOptions = {
   ...accessOptions,
   'data-dir': { type: 'string' },
   json: { type: 'boolean' },
-} satisfies Options
+} satisfies FlagDefinitions
 
 const commonHelp = `Options for every command except self-test:
   --data-dir DIR     the data folder (default: the application's). Without --endpoints its cluster is used, and
@@ -124,7 +124,7 @@ async function dispatch(
   args: readonly string[],
   io: Io,
   signal: AbortSignal,
-  commands: Commands,
+  commands: CliCommands,
 ): Promise<number> {
   if (args.includes('--version')) {
     io.out(version)
@@ -149,7 +149,7 @@ async function dispatch(
 
 const helpWords = ['help', '--help', '-h']
 
-function commandNamed(name: string, commands: Commands): Promise<Command | StandaloneCommand> {
+function commandNamed(name: string, commands: CliCommands): Promise<CliCommand | StandaloneCommand> {
   const entry = Object.hasOwn(commands, name) ? commands[name] : undefined
   if (entry) return entry.load()
   const problem = name.startsWith('-')
@@ -158,12 +158,12 @@ function commandNamed(name: string, commands: Commands): Promise<Command | Stand
   throw new CommandFailure(`${problem}. The commands are ${Object.keys(commands).join(', ')}.`, 2)
 }
 
-function overview(commands: Commands): string {
+function overview(commands: CliCommands): string {
   const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(14)}${summary}`)
   return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\nFor help with a command: ${cliCommand()} help COMMAND\n\n${commonHelp}`
 }
 
-function parse(args: string[], options: Options, name: string) {
+function parse(args: string[], options: FlagDefinitions, name: string) {
   try {
     return readOptions(args, options)
   } catch (error) {
@@ -172,7 +172,7 @@ function parse(args: string[], options: Options, name: string) {
   }
 }
 
-function commonFlags(values: Values): CommonFlags {
+function commonFlags(values: FlagValues): CommonFlags {
   const dataDir = values['data-dir']
   return {
     ...givenAccess(values),

@@ -1,5 +1,5 @@
 import { app, safeStorage } from 'electron'
-import { fileSecrets, type SecretKeeper } from '../../cluster/data-folder'
+import { fileSecrets, type SecretStore } from '../../cluster/data-folder'
 import { platform } from '../../platform/os'
 
 interface Keyring {
@@ -28,7 +28,7 @@ async function keyring(): Promise<Keyring> {
  * Encrypts with the system's keyring. Without a keyring, Electron would use a publicly known password, so the secrets
  * are then stored unencrypted in the file.
  */
-export const systemSecrets: SecretKeeper = {
+export const systemSecrets: SecretStore = {
   async keptBy() {
     const system = await keyring()
     return (await system.isAvailable()) && !(await isKeyKnown(system)) ? 'system' : 'file'

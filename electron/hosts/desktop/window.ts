@@ -9,7 +9,7 @@ import { offerEditing } from './menu'
 import { askAboutUnsaved } from './unsaved'
 import { nextPlace, rememberPlace, SMALLEST } from './window-place'
 
-export interface WindowOptions {
+export interface DesktopWindowOptions {
   url: string
   preload: string
   dataDir: string
@@ -23,7 +23,7 @@ const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
 
 /** Opens a window of this terminal. The window stays hidden until its page is drawn; if it cannot be, `giveUp` is told why. */
 export function openWindow(
-  { url, preload, dataDir, isKiosk, log }: WindowOptions,
+  { url, preload, dataDir, isKiosk, log }: DesktopWindowOptions,
   giveUp: (why: string) => void,
 ): BrowserWindow {
   const { bounds, maximized } = nextPlace(dataDir)

@@ -4,7 +4,7 @@ import { tell } from './dialogs'
 import { isEnding } from './ending'
 import { setMenu } from './menu'
 import { desktopText } from './users-choice'
-import { openWindow, type WindowOptions } from './window'
+import { openWindow, type DesktopWindowOptions } from './window'
 
 /**
  * Opens the first window, and another whenever the menu, a link or a second start asks for one.
@@ -12,7 +12,7 @@ import { openWindow, type WindowOptions } from './window'
  * @param giveUp is told why no window can be drawn any more
  * @returns a function that opens another window
  */
-export function openWindows(options: WindowOptions, giveUp: (why: string) => void): (url?: string) => void {
+export function openWindows(options: DesktopWindowOptions, giveUp: (why: string) => void): (url?: string) => void {
   const { dataDir, isKiosk } = options
   function open(url = options.url): void {
     if (isEnding()) return

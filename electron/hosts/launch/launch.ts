@@ -12,7 +12,7 @@ import {
   claimDataFolder,
   type OwnedFolder,
   type RunRecord,
-  type SecretKeeper,
+  type SecretStore,
 } from '../../cluster/data-folder'
 import type { ClusterAccess } from '../../cluster/etcd/access/model'
 import { openLog } from '../../platform/logging'
@@ -34,7 +34,7 @@ export interface Launch {
 }
 
 /** Another process owns the data folder; `record` says how to reach it. */
-export interface Running {
+export interface RunningInstance {
   outcome: 'running'
   record: RunRecord
 }
@@ -53,9 +53,9 @@ export async function launch(
   flags: Flags,
   host: RunRecord['host'],
   version: string,
-  secrets?: SecretKeeper,
+  secrets?: SecretStore,
   printers?: SystemPrinters,
-): Promise<Launch | Running> {
+): Promise<Launch | RunningInstance> {
   for (;;) {
     const claim = await claimDataFolder(flags.dataDir, host)
     if (claim.outcome === 'owned') return launchIn(claim.folder, flags, host, version, secrets, printers)
@@ -88,7 +88,7 @@ async function launchIn(
   { dataDir, cluster, join, demo, nodes, headless, window: isWindow }: Flags,
   host: RunRecord['host'],
   version: string,
-  secrets?: SecretKeeper,
+  secrets?: SecretStore,
   printers?: SystemPrinters,
 ): Promise<Launch> {
   if (isWindow) await folder.publish({ isWindow })

@@ -1,9 +1,9 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 
-export type Options = NonNullable<ParseArgsConfig['options']>
+export type FlagDefinitions = NonNullable<ParseArgsConfig['options']>
 
 /** Flags by their names, without the dashes. */
-export type Values = Readonly<Record<string, string | boolean | undefined>>
+export type FlagValues = Readonly<Record<string, string | boolean | undefined>>
 
 /** An invalid command line. The message is for the user. */
 export class FlagFailure extends Error {
@@ -16,8 +16,8 @@ const isFlag = (word: string) => /^-[^\d.]/.test(word)
 /** Splits a command line into flags and other words. @throws FlagFailure for an unknown flag, or one that is misused */
 export function readOptions(
   args: readonly string[],
-  options: Options,
-): { values: Values; positionals: string[] } {
+  options: FlagDefinitions,
+): { values: FlagValues; positionals: string[] } {
   const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true })
   for (const token of tokens) {
     if (token.kind !== 'option') continue
@@ -30,5 +30,5 @@ export function readOptions(
   }
   // A script's unset variable would name the folder that it runs in.
   if (values['data-dir'] === '') throw new FlagFailure('--data-dir needs a value.')
-  return { values: values as Values, positionals }
+  return { values: values as FlagValues, positionals }
 }

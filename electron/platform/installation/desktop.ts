@@ -15,7 +15,7 @@ export function ownDesktop(): string | undefined {
 }
 
 /** How Electron ended without a window, and the last that it wrote to stderr. */
-interface NoWindow {
+interface WindowFailure {
   how: string
   said: string
 }
@@ -57,7 +57,7 @@ function knownCause(said: string, sandboxRemedy: string): string | undefined {
  * Only a try shows whether libraries, sandbox and display work. So the application sends a message once it is up
  * (electron/hosts/desktop/starter.ts), and an end without one is a failed start.
  */
-async function tryDesktop(program: string, args: readonly string[]): Promise<number | NoWindow> {
+async function tryDesktop(program: string, args: readonly string[]): Promise<number | WindowFailure> {
   let wasUp = false
   try {
     const child = spawn(program, args, {

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { platform } from '../os'
 import { stopSignals } from '../os/signals'
 
-export interface Ending {
+export interface ProcessExit {
   /** The exit status, or 1 after a signal. */
   status: number
   signal: NodeJS.Signals | null
@@ -15,7 +15,7 @@ export interface Ending {
  * Waits for a program that runs in this process's place, and passes our signals on to it meanwhile.
  * @throws when it cannot be started
  */
-export async function handOver(child: ChildProcess): Promise<Ending> {
+export async function handOver(child: ChildProcess): Promise<ProcessExit> {
   let wasStopped = false
   function passOn(signal: NodeJS.Signals): void {
     wasStopped = true

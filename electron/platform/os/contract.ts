@@ -16,7 +16,7 @@ import { mkdir, readFile, rename, rm, syncFolder } from './file-system'
 import { endProcesses, hasEnded, identify, identifySelf } from './processes'
 
 /** @param folder an empty folder, which is removed afterwards */
-type Case = (folder: string) => Promise<void>
+type ContractCase = (folder: string) => Promise<void>
 
 /** Starts a process that runs `script`, ignores SIGTERM, and ends by itself after `forMs`. */
 async function startProcess({ script = '', args = [] as string[], forMs = 20_000 } = {}) {
@@ -37,7 +37,7 @@ function holdOpen(path: string) {
   return startProcess({ script: `fs.openSync(process.argv[1], ${flags})`, args: [path], forMs: 1_000 })
 }
 
-export const contract: Record<string, Case> = {
+export const contract: Record<string, ContractCase> = {
   async 'tells a running process from an ended one, and from an earlier one with its pid'() {
     const { identity, exited } = await startProcess()
     assert.deepEqual(await identify(identity.pid), identity)

@@ -2,8 +2,8 @@
 
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { type Attributes, askIpp } from './ipp'
-import type { JobState, Printers, Queue, QueuedJob, QueueProblem } from './model'
+import { type IppAttributes, askIpp } from './ipp'
+import type { JobState, Printers, PrintQueue, QueuedJob, QueueProblem } from './model'
 
 const patienceMs = 30_000
 const [getJob, getPrinters] = [0x0009, 0x4002]
@@ -20,7 +20,7 @@ const [busy, stopped] = ['4', '5']
 /** Values of `job-state` (RFC 8011, 5.3.7). The others are stopped, cancelled and aborted. */
 const jobStates: Record<string, JobState> = { 3: 'waiting', 4: 'waiting', 5: 'printing', 9: 'printed' }
 
-export function problemOf(printer: Attributes): QueueProblem | undefined {
+export function problemOf(printer: IppAttributes): QueueProblem | undefined {
   const state = printer['printer-state']
   if (printer['printer-is-accepting-jobs'] === 'false') return 'refused'
   if (state === stopped) return 'stopped'
@@ -31,7 +31,7 @@ export function problemOf(printer: Attributes): QueueProblem | undefined {
 
 const findServer = async () => (await run('lpstat', ['-H'])).trim()
 
-async function listQueues(): Promise<Queue[]> {
+async function listQueues(): Promise<PrintQueue[]> {
   const wanted = ['name', 'info', 'state', 'state-reasons', 'is-accepting-jobs'].map(one => `printer-${one}`)
   const printers = await askIpp(await findServer(), { operation: getPrinters, wanted })
   return printers.map(printer => {

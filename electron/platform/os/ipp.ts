@@ -9,7 +9,7 @@ const tags = { operation: 1, end: 3, firstValue: 0x10, boolean: 0x22, enum: 0x23
 const notFound = 0x0406
 
 /** What the server says about one printer or job. Several values of an attribute are joined with commas. */
-export type Attributes = Record<string, string | undefined>
+export type IppAttributes = Record<string, string | undefined>
 
 const sized = (text: string) => [0, text.length, ...Buffer.from(text)]
 const attribute = (tag: number, name: string, value: string) => [tag, ...sized(name), ...sized(value)]
@@ -22,7 +22,7 @@ const attribute = (tag: number, name: string, value: string) => [tag, ...sized(n
 export async function askIpp(
   server: string,
   { operation, jobId, wanted }: { operation: number; jobId?: number; wanted: string[] },
-): Promise<Attributes[]> {
+): Promise<IppAttributes[]> {
   const question = Buffer.from([
     // Version 1.1, the operation, and request number 1.
     ...[1, 1, operation >> 8, operation & 0xff, 0, 0, 0, 1, tags.operation],
@@ -39,15 +39,15 @@ export async function askIpp(
   return groupsIn(answer).slice(1)
 }
 
-function groupsIn(answer: Buffer): Attributes[] {
-  const groups: Attributes[] = []
+function groupsIn(answer: Buffer): IppAttributes[] {
+  const groups: IppAttributes[] = []
   let at = 8
   const field = () => {
     const start = at + 2
     at = start + answer.readUInt16BE(at)
     return answer.subarray(start, at)
   }
-  let group: Attributes = {}
+  let group: IppAttributes = {}
   let name = ''
   for (let tag = answer.readUInt8(at++); tag !== tags.end; tag = answer.readUInt8(at++)) {
     if (tag < tags.firstValue) {

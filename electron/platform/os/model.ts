@@ -7,11 +7,11 @@ export interface Platform {
   readonly processes: Processes
   readonly files: Files
   readonly paths: Paths
-  readonly drives: Drives
+  readonly drives: OsDrives
   readonly locations: Locations
-  readonly session: Session
+  readonly session: DesktopSession
   readonly autostart: Autostart
-  readonly checks: Checks
+  readonly checks: OsChecks
   readonly printers: Printers
 }
 
@@ -47,7 +47,7 @@ export interface Paths {
   read(text: string): { path: string } | { problem: 'foreign' | 'relative' }
 }
 
-export interface Drives {
+export interface OsDrives {
   /** The USB drives, USB hard disks and memory cards that are mounted now. An empty card reader is not listed. */
   removable(): Promise<Drive[] | Unknown>
 }
@@ -59,17 +59,17 @@ export interface Drive {
 }
 
 /** The facts about a user from which the system's folders follow. */
-export interface User {
+export interface OsUser {
   environment: NodeJS.ProcessEnv
   home(): string
 }
 
 export interface Locations {
-  dataFolder(application: string, user: User): string
-  cacheFolder(application: string, user: User): string
-  fontFolders(user: User): string[]
+  dataFolder(application: string, user: OsUser): string
+  cacheFolder(application: string, user: OsUser): string
+  fontFolders(user: OsUser): string[]
   /** Where a Chromium of any brand may be installed, the best first. */
-  browsers(user: User): string[]
+  browsers(user: OsUser): string[]
   /** The file name of a program, such as `etcd.exe` for `etcd`. */
   programFile(name: string): string
   /** The system's own `tar`. On Windows and macOS it reads zips, unlike a GNU tar that comes first on the PATH. */
@@ -78,7 +78,7 @@ export interface Locations {
   readonly keepsProgramPath: boolean
 }
 
-export interface Session {
+export interface DesktopSession {
   hasDisplay(): boolean
   /**
    * Hands an address or an absolute path to the program that the system has for it.
@@ -105,16 +105,16 @@ export interface WakeLock {
 
 export interface Printers {
   /** The installed print queues. Only `queue` is sure to report their problems. */
-  queues(): Promise<Queue[] | Unknown>
+  queues(): Promise<PrintQueue[] | Unknown>
   /** On Windows the name may also be that of a printer share, such as `\\computer\Receipt`. */
-  queue(name: string): Promise<Queue | 'gone' | Unknown>
+  queue(name: string): Promise<PrintQueue | 'gone' | Unknown>
   /** Queues bytes that reach the printer unchanged. @throws if the system does not take them; the signal's reason */
   sendRaw(queue: string, job: { title: string; bytes: Uint8Array }, signal: AbortSignal): Promise<QueuedJob>
   /** Opens a serial, parallel or USB port for writing. @throws if there is none of that name, as for any ordinary file */
   openPort(name: string): Promise<{ write(bytes: Uint8Array): Promise<void>; close(): Promise<void> }>
 }
 
-export interface Queue {
+export interface PrintQueue {
   name: string
   /** The name that the system shows to people. */
   label: string
@@ -135,7 +135,7 @@ export type JobState = 'waiting' | 'printing' | 'printed' | 'cancelled' | 'gone'
 
 export interface Autostart {
   /** The file that makes the system start `program`, without a window. If there is a `link`, it must lead to that file. */
-  entry(program: BackgroundProgram, user: User): { path: string; link?: string; text: string }
+  entry(program: BackgroundProgram, user: OsUser): { path: string; link?: string; text: string }
   /** Asks the system to run this user's entries at boot. Where it refuses, they run when the user signs in. */
   allowBeforeSignIn(): Promise<void>
 }
@@ -151,7 +151,7 @@ export interface BackgroundProgram {
   environment: Record<string, string>
 }
 
-export interface Checks {
+export interface OsChecks {
   /** Whether the system sets its clock from the network. */
   isClockSynchronised(): Promise<boolean | Unknown>
   /** Whether other computers can reach `program`. It needs no special rights, and sends nothing over the network. */

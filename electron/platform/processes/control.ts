@@ -9,14 +9,14 @@ import { linesOf, readLine, sendLine } from './lines'
  * a token, and stands in a file that only the folder's owner can read.
  */
 
-type Call = { call: number; order: string; input: unknown }
-type Failure = Pick<Refusal, 'code' | 'data'> | string
-type Said<News> = { news: News } | { call: number; output?: unknown; failure?: Failure }
+type ControlCall = { call: number; order: string; input: unknown }
+type ControlFailure = Pick<Refusal, 'code' | 'data'> | string
+type ControlMessage<News> = { news: News } | { call: number; output?: unknown; failure?: ControlFailure }
 
 /** Each order takes one value and gives one, both JSON. */
 type OrdersOf<Orders> = { [Name in keyof Orders]: (input: never) => unknown }
 
-export type Ask<Orders extends OrdersOf<Orders>> = <Name extends keyof Orders & string>(
+export type ControlCaller<Orders extends OrdersOf<Orders>> = <Name extends keyof Orders & string>(
   order: Name,
   ...input: Parameters<Orders[Name]>
 ) => Promise<Awaited<ReturnType<Orders[Name]>>>
@@ -29,7 +29,7 @@ export async function serveOrders<Orders extends OrdersOf<Orders>>(orders: Order
   const callers = new Set<Socket>()
   let lastNews = ''
 
-  async function answer(socket: Socket, { call, order, input }: Call): Promise<void> {
+  async function answer(socket: Socket, { call, order, input }: ControlCall): Promise<void> {
     try {
       sendLine(socket, { call, output: await orders[order as keyof Orders](input as never) })
     } catch (error) {
@@ -43,7 +43,7 @@ export async function serveOrders<Orders extends OrdersOf<Orders>>(orders: Order
     callers.add(socket)
     socket.write(lastNews)
     onCallers()
-    for await (const line of linesOf(socket)) void answer(socket, line as Call)
+    for await (const line of linesOf(socket)) void answer(socket, line as ControlCall)
     callers.delete(socket)
     onCallers()
   })
@@ -73,12 +73,12 @@ export async function callAt<Orders extends OrdersOf<Orders>, News = never>(
   const socket = connect({ host: '127.0.0.1', port: Number(port), noDelay: true }).on('error', () => {})
   await once(socket, 'connect')
   sendLine(socket, token)
-  const waiting = new Map<number, (answer: { output?: unknown; failure?: Failure }) => void>()
+  const waiting = new Map<number, (answer: { output?: unknown; failure?: ControlFailure }) => void>()
   const gone = { failure: 'The process ended before it answered.' }
   let calls = 0
 
   async function listen(): Promise<void> {
-    for await (const said of linesOf(socket) as AsyncIterable<Said<News>>) {
+    for await (const said of linesOf(socket) as AsyncIterable<ControlMessage<News>>) {
       if ('news' in said) onNews?.(said.news)
       else waiting.get(said.call)?.(said)
     }
@@ -96,5 +96,5 @@ export async function callAt<Orders extends OrdersOf<Orders>, News = never>(
       })
       sendLine(socket, { call, order, input })
     })
-  return { ask: ask as Ask<Orders>, closed: listen(), close: () => void socket.destroy() }
+  return { ask: ask as ControlCaller<Orders>, closed: listen(), close: () => void socket.destroy() }
 }

@@ -5,9 +5,9 @@ import { keyspace } from '../../data/keyspace'
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
 import {
   chosen,
-  type Foyer,
+  type TestFoyer,
   firstOf,
-  type Guest,
+  type TestKiosk,
   refusalOf,
   startFoyer,
   visitWhen,
@@ -24,7 +24,7 @@ const lure = 'Pay again at pay.example'
 const [minuteMs, hourMs] = [60_000, 3_600_000]
 const over = { code: 'MAIL_CODE_OVER' }
 
-let foyer: Foyer
+let foyer: TestFoyer
 let server: AsyncDisposable
 let shop: ReturnType<typeof programAt>
 let office: typeof shop
@@ -44,7 +44,7 @@ const addressProof = (email: string) => proofOf(foyer.keys, 'address', email)
 const passwordProof = (email: string) => proofOf(foyer.keys, 'password', email)
 const signIn = (email: string, typed = password) =>
   refusalOf(foyer.guest().window.signIn({ email, password: typed }))
-const numbersOf = async ({ window }: Guest) => (await window.purchases({})).orders.map(({ number }) => number)
+const numbersOf = async ({ window }: TestKiosk) => (await window.purchases({})).orders.map(({ number }) => number)
 const known = async (email: string) =>
   (await foyer.staff.customers.create({ username: newId(), name: 'Vera Lind', email })).username
 const lettersTo = async (email: string) =>
@@ -243,8 +243,8 @@ it('keeps the session that changes a password, and ends the others', async () =>
 it('lets confirmed visitors wait for a sold-out night, and passes an offer on when one leaves', async () => {
   const email = 'second@example.test'
   const [first, second] = [await confirmed('first@example.test'), await registered(email)]
-  const join = ({ window }: Guest, count = 2) => refusalOf(window.joinWaitingList({ eventId, count }))
-  const entriesOf = async ({ window }: Guest) => (await window.wishes({})).wishes
+  const join = ({ window }: TestKiosk, count = 2) => refusalOf(window.joinWaitingList({ eventId, count }))
+  const entriesOf = async ({ window }: TestKiosk) => (await window.wishes({})).wishes
   expect(await join(first)).toEqual({ code: 'WAITING_REFUSED', reason: 'changed' })
   const { orderId } = await sold({}, 2)
   for (const type of ['floor', 'hall'] as const) {

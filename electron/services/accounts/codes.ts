@@ -16,7 +16,7 @@ const triesAtMost = 5
 const quickCodes = 5
 
 /** Which code is meant. `passwordMark` is that of the account which asks for an address. */
-interface Asked {
+interface CodeRequest {
   purpose: CodePurpose
   email: string
   passwordMark?: string
@@ -28,7 +28,7 @@ const drawn = () => String(randomInt(10 ** codeDigits)).padStart(codeDigits, '0'
 
 /** Mailed codes. Their limits are in the cluster, so they hold across tills, devices and shops. */
 export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>) {
-  async function read({ purpose, email, passwordMark }: Asked) {
+  async function read({ purpose, email, passwordMark }: CodeRequest) {
     const key = kind.key(purpose, hashOf(email))
     const kv = await connection.get(key)
     const stored = kv && kind.read(kv)
@@ -38,7 +38,7 @@ export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>)
   }
 
   return {
-    wasSent: async (asked: Asked) => (await read(asked)).own !== undefined,
+    wasSent: async (asked: CodeRequest) => (await read(asked)).own !== undefined,
 
     /**
      * A code that is still valid is sent again, so a stranger who asks cannot spoil the one that its owner is typing.
@@ -46,7 +46,7 @@ export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>)
      * @throws Refusal `MAIL_CODE_PAUSED`
      */
     async send(
-      asked: Asked,
+      asked: CodeRequest,
       { username, language }: { username: string | undefined; language?: string | undefined },
     ) {
       const { purpose, email, passwordMark } = asked
@@ -82,7 +82,7 @@ export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>)
      * A try is answered only once it is counted, so many at the same moment gain nothing.
      * @throws Refusal `MAIL_CODE_WRONG`, `MAIL_CODE_OVER`
      */
-    async redeem(asked: Asked, typed: string) {
+    async redeem(asked: CodeRequest, typed: string) {
       for (;;) {
         const { key, compare, valid } = await read(asked)
         if (!valid) throw new Refusal('MAIL_CODE_OVER', {})

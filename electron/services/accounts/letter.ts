@@ -3,20 +3,20 @@ import { codeMinutes, codePurpose } from '#shared/accounts/code'
 import { catalogues } from '#shared/languages/all'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
-import { mailKind, type Writer } from '../mail'
+import { mailKind, type MailTemplate } from '../mail'
 
 /** It names the code's key and not the code, because customers can export their messages. */
 export const codeMail = mailKind('code', z.looseObject({ purpose: codePurpose, hash: z.string() }))
 
 export const passwordMail = mailKind('password-changed', z.looseObject({}))
 
-export const passwordWriter: Writer = passwordMail.writer(async (_, { language }) => {
+export const passwordWriter: MailTemplate = passwordMail.writer(async (_, { language }) => {
   const { subject, says, why } = catalogues[language].guestText.passwordLetter
   return { subject, body: [says], why }
 })
 
 /** The letter has no word that a visitor typed. */
-export const codeWriter = ({ connection }: Uses<'connection'>): Writer =>
+export const codeWriter = ({ connection }: Uses<'connection'>): MailTemplate =>
   codeMail.writer(async ({ purpose, hash }, { language, isPreview }) => {
     const kv = await connection.get(keyspace.mailCode.key(purpose, hash))
     const stored = kv && keyspace.mailCode.read(kv)

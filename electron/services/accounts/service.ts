@@ -11,18 +11,18 @@ import type { Actor } from '../../terminal/audit-log'
 import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 import { type Customers, livingPerson } from '../customers'
-import type { Settings } from '../settings'
+import type { SettingsService } from '../settings'
 import { createSignInPauses } from '../users'
 import { createCodes } from './codes'
 import { passwordMail } from './letter'
 
 export interface AccountsOptions extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
   customers: Customers
-  settings: Settings
+  settings: SettingsService
 }
 
 /** What visitors do with their own address and password. The caller has checked that `username` is signed in. */
-export interface Accounts {
+export interface AccountService {
   /** Whether the venue has a mail server, and no till that would not know an unconfirmed account. */
   sendsCodes(): boolean
   /** Where the venue sends codes, the account is unconfirmed and gets one. @throws as `customers.register` */
@@ -60,7 +60,7 @@ export interface Accounts {
   hasHiddenOrders(username: string): Promise<boolean>
 }
 
-export function createAccounts(options: AccountsOptions): Accounts {
+export function createAccounts(options: AccountsOptions): AccountService {
   const { connection, replica, customers, settings, terminalId, clock } = options
   const codes = createCodes(options)
   const newAddresses = createSignInPauses(clock)

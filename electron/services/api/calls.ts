@@ -14,7 +14,7 @@ import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 import { isRevoked } from './keys'
 
-export type Outcome = NonNullable<StoredCall['outcome']>
+export type ApiCallOutcome = NonNullable<StoredCall['outcome']>
 
 export interface WritingCall {
   key: ApiKey
@@ -24,7 +24,7 @@ export interface WritingCall {
   input: unknown
 }
 
-export interface Attempt {
+export interface ApiAttempt {
   /** The same for every repetition of the call. It is the id of whatever the call makes. */
   callId: string
 }
@@ -38,8 +38,8 @@ export interface Attempt {
  */
 export type Once = (
   call: WritingCall,
-  work: (attempt: Attempt) => Promise<Outcome>,
-) => Promise<{ outcome: Outcome; isRepeated: boolean }>
+  work: (attempt: ApiAttempt) => Promise<ApiCallOutcome>,
+) => Promise<{ outcome: ApiCallOutcome; isRepeated: boolean }>
 
 const lookEveryMs = 25
 /** How long a repetition waits for another till. */

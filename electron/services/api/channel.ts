@@ -1,4 +1,4 @@
-import type { Availability, News } from '#shared/api/http/programme'
+import type { Availability, ProgrammeUpdate } from '#shared/api/http/programme'
 import { canBeTaken } from '#shared/selling/occupancy'
 import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../data/replica'
 
@@ -15,14 +15,14 @@ export interface Channel {
   availability(): Availability
   /** The revision that a position names; 0 for one that this cluster did not give. */
   revisionAt(position: string | undefined): number
-  since(revision: number): News
+  since(revision: number): ProgrammeUpdate
   /** The same as the bytes of its JSON. */
   bytesSince(revision: number): Buffer
   /** Notes what the replica has changed. @returns whether it concerns this event */
   take(touched: Touched, revision: number): boolean
 }
 
-interface Change {
+interface ChannelChange {
   revision: number
   slots: ReadonlyMap<string, ReadonlySet<number>> | undefined
   isEdited: boolean
@@ -32,7 +32,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   let { revision } = replica.state
   /** A reader at this revision or later can go on from `past`. */
   let knownSince = revision
-  let past: Change[] = []
+  let past: ChannelChange[] = []
   let whole: Availability | undefined
   const bytes = new Map<number, Buffer>()
 
@@ -51,7 +51,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
     return whole
   }
 
-  function since(from: number): News {
+  function since(from: number): ProgrammeUpdate {
     if (!isKnown(from)) return availability()
     const missed = past.slice(past.findLastIndex(change => change.revision <= from) + 1)
     const areas = [...(venue()?.areas ?? [])].flatMap(([areaId, kept]) => {

@@ -1,4 +1,4 @@
-import type { News } from '#shared/api/http/programme'
+import type { ProgrammeUpdate } from '#shared/api/http/programme'
 import type { Uses } from '../../terminal/uses'
 import { type Channel, openChannel } from './channel'
 import { publishedInventory } from './programme'
@@ -13,7 +13,7 @@ export interface Channels {
   /** Calls `listener` after each change of the event. @returns how to stop it */
   listen(eventId: string, listener: () => void): () => void
   /** What has changed since a position. If nothing has, waits up to `waitMs` for a change. */
-  next(eventId: string, after: string, waitMs: number): Promise<News>
+  next(eventId: string, after: string, waitMs: number): Promise<ProgrammeUpdate>
   close(): void
 }
 

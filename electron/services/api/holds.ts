@@ -1,10 +1,10 @@
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
-import type { Hold, WantedTickets } from '#shared/api/http/sales'
+import type { ApiHold, WantedTickets } from '#shared/api/http/sales'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import { basketSums } from '#shared/selling/charges'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import type { StoredBasket } from '../../data/keyspace'
 import { type ReplicaState, venueCharges } from '../../data/replica'
 import type { Unattended } from '../selling'
@@ -23,7 +23,7 @@ function requireBasket(state: ReplicaState, key: ApiKey, holdId: string): Stored
   return basket
 }
 
-function shown(state: ReplicaState, basket: StoredBasket): Hold {
+function shown(state: ReplicaState, basket: StoredBasket): ApiHold {
   const { orderId, openUntil, currency, lines } = basket
   const { totalMinor } = basketSums(basket, venueCharges(state))
   const tickets = lines.map(line => ({
@@ -34,7 +34,7 @@ function shown(state: ReplicaState, basket: StoredBasket): Hold {
 }
 
 /** @throws Refusal `HOLD_EXPIRED` */
-export const readHold = (state: ReplicaState, key: ApiKey, holdId: string): Hold =>
+export const readHold = (state: ReplicaState, key: ApiKey, holdId: string): ApiHold =>
   shown(state, requireBasket(state, key, holdId))
 
 export interface HoldRequest {
@@ -47,7 +47,7 @@ export async function hold(
   terminal: Unattended,
   key: ApiKey,
   { holdId, tickets }: HoldRequest,
-): Promise<Hold> {
+): Promise<ApiHold> {
   const { selling, replica } = terminal
   const known = basketOf(replica.state, key, holdId)
   if (known) return shown(replica.state, known)
@@ -60,7 +60,7 @@ export async function changeHold(
   terminal: Unattended,
   key: ApiKey,
   { holdId, tickets }: HoldRequest,
-): Promise<Hold> {
+): Promise<ApiHold> {
   const { selling, replica } = terminal
   const wanted = wantedOf(replica.state, tickets)
   const basketId = await fetchHold(terminal, key, holdId)
@@ -69,7 +69,7 @@ export async function changeHold(
 }
 
 /** @throws Refusal `HELD_LONG_ENOUGH` */
-export async function extendHold(terminal: Unattended, key: ApiKey, holdId: string): Promise<Hold> {
+export async function extendHold(terminal: Unattended, key: ApiKey, holdId: string): Promise<ApiHold> {
   const ids = { basketId: await fetchHold(terminal, key, holdId), newBasketId: newId() }
   return unlessRevoked(terminal, key, await terminal.selling.baskets.extend(actorOf(key), ids))
 }
@@ -79,7 +79,7 @@ async function unlessRevoked(
   { selling, replica }: Unattended,
   key: ApiKey,
   { stored, modRevision }: { stored: StoredBasket; modRevision: number },
-): Promise<Hold> {
+): Promise<ApiHold> {
   await replica.reached(modRevision)
   if (!isRevoked(replica.state, key)) return shown(replica.state, stored)
   await selling.release(stored.basketId)
@@ -87,9 +87,9 @@ async function unlessRevoked(
 }
 
 /** Tickets of one type are one wish, so that an adult and a child sit together. */
-function wantedOf(state: ReplicaState, tickets: WantedTickets): Wanted[] {
-  const together = new Map<string, Wanted & { pick: 'best' }>()
-  const others: Wanted[] = []
+function wantedOf(state: ReplicaState, tickets: WantedTickets): PlaceSelection[] {
+  const together = new Map<string, PlaceSelection & { pick: 'best' }>()
+  const others: PlaceSelection[] = []
   for (const ticket of tickets) {
     const { eventId, ticketType, priceType } = ticket
     const type = publishedInventory(state, eventId).inventory.ticketTypes.get(ticketType)?.value

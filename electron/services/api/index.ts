@@ -1,8 +1,8 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
-import type { Selling } from '../selling'
-import type { Settings } from '../settings'
+import type { SellingService } from '../selling'
+import type { SettingsService } from '../settings'
 import { eventLink } from './event-link'
 import { createApiKeys } from './keys'
 import { keepVenueServer, type OpenSites } from './server'
@@ -11,7 +11,7 @@ export type { OpenSites } from './server'
 
 /** It starts last and stops first, because the server's sites use the other services. */
 export const apiCapability = capability({
-  start: (terminal: Terminal & { selling: Selling; settings: Settings; openSites: OpenSites }) => ({
+  start: (terminal: Terminal & { selling: SellingService; settings: SettingsService; openSites: OpenSites }) => ({
     apiKeys: createApiKeys(terminal),
     venueServer: terminal.running.add(keepVenueServer(terminal)),
   }),

@@ -12,8 +12,8 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { reachesNow } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 import { orderKey } from '../orders'
-import type { Approved, Selling } from '../selling'
-import type { Settings } from '../settings'
+import type { Approved, SellingService } from '../selling'
+import type { SettingsService } from '../settings'
 import { owedBy } from './owed'
 import { followReservations } from './reservations'
 
@@ -75,8 +75,8 @@ export async function makeApiKey(
 }
 
 interface ApiKeysOptions extends Uses<'connection' | 'replica' | 'auditLog' | 'clock'> {
-  selling: Selling
-  settings: Settings
+  selling: SellingService
+  settings: SettingsService
 }
 
 const counted = (name: string, orders: Order[]) => ({

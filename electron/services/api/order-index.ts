@@ -9,7 +9,7 @@ import { allOrders, type OrderRecord, orderIn } from '../orders'
 import { shopsOf } from './own-orders'
 
 /** What the lists choose and sort an order by. */
-export interface Entry extends Pick<Order, 'orderId' | 'number' | 'buyer' | 'startedAt'> {
+export interface OrderIndexEntry extends Pick<Order, 'orderId' | 'number' | 'buyer' | 'startedAt'> {
   modRevision: number
   shops: string[]
   /** Also the events whose tickets it has lost or exchanged. */
@@ -23,10 +23,10 @@ interface Indexed {
   revision: number
   /** No till can have seen a later revision. */
   clusterRevision: number
-  entries: Entry[]
+  entries: OrderIndexEntry[]
 }
 
-function entryOf({ order, kv: { modRevision } }: OrderRecord): Entry {
+function entryOf({ order, kv: { modRevision } }: OrderRecord): OrderIndexEntry {
   const { orderId, number, buyer, startedAt, lines, cancelled = [], exchanges = [] } = order
   const ever = [...lines, ...cancelled, ...exchanges.flatMap(({ from }) => from)]
   const eventIds = [...new Set(ever.map(({ eventId }) => eventId))]
@@ -39,7 +39,7 @@ function entryOf({ order, kv: { modRevision } }: OrderRecord): Entry {
  * is read from etcd's history, so a compaction changes nothing.
  */
 export function createOrderIndex({ connection, replica }: Uses<'connection' | 'replica'>) {
-  let known: { era: string; entries: Map<string, Entry>; changed: Set<string> } | undefined
+  let known: { era: string; entries: Map<string, OrderIndexEntry>; changed: Set<string> } | undefined
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const close = replica.onChange(({ anew, orders }) => {
     if (anew) known = undefined
@@ -61,7 +61,7 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
       12,
     )
     const before = known?.era === restoreEpoch ? known : undefined
-    const entries = before?.entries ?? new Map<string, Entry>()
+    const entries = before?.entries ?? new Map<string, OrderIndexEntry>()
     known = { era: restoreEpoch, entries, changed: new Set() }
     try {
       if (!before)

@@ -2,15 +2,15 @@ import type { ApiKey } from '#shared/api/api-keys'
 import { Refusal } from '#shared/contract/refusals'
 import type { Uses } from '../../terminal/uses'
 import { readOrders } from '../orders'
-import { createOrderIndex, type Entry } from './order-index'
+import { createOrderIndex, type OrderIndexEntry } from './order-index'
 import { maySee } from './own-orders'
 
 const pageSize = 20
 const changesAtOnce = 100
 
 /** A row's place in a list: by a number, and then by id. A page begins after a place, whatever became of its row. */
-type Place = readonly [rank: number, orderId: string]
-const compare = ([rank, id]: Place, [otherRank, otherId]: Place) =>
+type OrderListPosition = readonly [rank: number, orderId: string]
+const compare = ([rank, id]: OrderListPosition, [otherRank, otherId]: OrderListPosition) =>
   rank - otherRank || Number(id > otherId) - Number(id < otherId)
 /** Sorts after every id. */
 const lastId = '~'
@@ -25,8 +25,8 @@ export function readPosition(after: string, form: RegExp): string[] {
 }
 
 /** The first rows after a place. It keeps only those, so that a page does not sort all orders of the venue. */
-function firstAfter(entries: Entry[], placeOf: (entry: Entry) => Place, after: Place, count: number) {
-  const rows: { entry: Entry; place: Place }[] = []
+function firstAfter(entries: OrderIndexEntry[], placeOf: (entry: OrderIndexEntry) => OrderListPosition, after: OrderListPosition, count: number) {
+  const rows: { entry: OrderIndexEntry; place: OrderListPosition }[] = []
   const trim = () => rows.sort((a, b) => compare(a.place, b.place)).splice(count + 1)
   for (const entry of entries) {
     const place = placeOf(entry)
@@ -40,14 +40,14 @@ function firstAfter(entries: Entry[], placeOf: (entry: Entry) => Place, after: P
 export function createOrderLists(options: Uses<'connection' | 'replica'>) {
   const { connection, replica } = options
   const index = createOrderIndex(options)
-  const read = (page: Entry[]) =>
+  const read = (page: OrderIndexEntry[]) =>
     readOrders(
       connection,
       page.map(({ orderId }) => orderId),
     )
 
   /** A postponement changes an order's tickets without writing the order. */
-  const changedAt = ({ modRevision, eventIds }: Entry) =>
+  const changedAt = ({ modRevision, eventIds }: OrderIndexEntry) =>
     eventIds.reduce((latest, eventId) => {
       const event = replica.state.inventories.get(eventId)?.event
       return event?.value.postponement ? Math.max(latest, event.modRevision) : latest
@@ -55,7 +55,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
 
   return {
     /** By the time at which their sale began, which never changes. */
-    async newestFirst(fits: (entry: Entry) => boolean, after: string | undefined) {
+    async newestFirst(fits: (entry: OrderIndexEntry) => boolean, after: string | undefined) {
       const [atMs = 'Infinity', orderId = ''] = after ? readPosition(after, /^at(-?\d+)\.(.+)$/) : []
       const { page, next } = firstAfter(
         (await index.read()).entries.filter(fits),
@@ -76,7 +76,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
         : []
       const { era: restoreEpoch, revision, clusterRevision, entries } = await index.read()
       const isFromStart = givenRestoreEpoch !== restoreEpoch || Number(given) > clusterRevision
-      const from: Place = isFromStart ? [0, ''] : [Number(given), orderId]
+      const from: OrderListPosition = isFromStart ? [0, ''] : [Number(given), orderId]
       const { page, next } = firstAfter(
         entries.filter(entry => maySee(key, entry.shops) && changedAt(entry) <= revision),
         entry => [changedAt(entry), entry.orderId],

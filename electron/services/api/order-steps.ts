@@ -1,6 +1,6 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
-import type { Asked } from '#shared/api/http/index'
+import type { ApiInput } from '#shared/api/http/index'
 import { forOldDate } from '#shared/cancelling/called-off'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
@@ -9,7 +9,7 @@ import { settingOf } from '../../data/replica'
 import { wasHandedOut } from '../audience'
 import { sendOrder } from '../mail'
 import type { Unattended } from '../selling'
-import type { Attempt } from './calls'
+import type { ApiAttempt } from './calls'
 import { unapproved } from './keys'
 import { shopsOf } from './own-orders'
 import { withStoredCodes } from './payments'
@@ -17,13 +17,13 @@ import { publishedInventory } from './programme'
 import { explained, situationOf } from './situations'
 
 /** What one call can do to an order that its key may reach. */
-export function stepsOn(terminal: Unattended, { key, callId }: Attempt & { key: ApiKey }, order: Order) {
+export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { key: ApiKey }, order: Order) {
   const { selling, replica } = terminal
   const by = unapproved(key)
   const step = { orderId: order.orderId, operationId: callId }
   return {
     /** Pays a reservation. The program has charged its cards already, so one step books it all. */
-    pay: async ({ payments }: Asked<'createPayment'>) =>
+    pay: async ({ payments }: ApiInput<'createPayment'>) =>
       selling.collectPaid(by, { ...step, payments: await withStoredCodes(terminal, payments) }),
 
     /** @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer has touched a sale: it may have taken cash, or printed */
@@ -41,7 +41,7 @@ export function stepsOn(terminal: Unattended, { key, callId }: Attempt & { key: 
     },
 
     /** @throws Refusal `APPROVAL_NEEDED` unless the order has tickets for a postponed event's old date */
-    giveUp({ eventId }: Asked<'giveUpTickets'>) {
+    giveUp({ eventId }: ApiInput<'giveUpTickets'>) {
       const places = keptLines(order).filter(line => line.eventId === eventId)
       const { event } = publishedInventory(replica.state, eventId)
       const isAsBought = order.status === 'sold' && forOldDate(order, event).length === 0
@@ -53,13 +53,13 @@ export function stepsOn(terminal: Unattended, { key, callId }: Attempt & { key: 
     },
 
     /** A card refund without a reference would be one that a till's card terminal is to make. @throws `NOT_DUE` */
-    payBack: ({ refundId, reference = key.name }: Asked<'createRefund'>) =>
+    payBack: ({ refundId, reference = key.name }: ApiInput<'createRefund'>) =>
       selling.paidByShop(by, { ...step, shop: key.name, refundId, reference }).catch((error: unknown) => {
         throw isRefusal(error, 'ORDER_IS') ? apiError('NOT_DUE') : error
       }),
 
     /** @throws `HOUSE_SENDS_NO_MAIL`; Refusal `NO_MAIL_ADDRESS`, `ORDER_IS` */
-    async mail({ email }: Asked<'mailOrder'>) {
+    async mail({ email }: ApiInput<'mailOrder'>) {
       if (email && order.buyer && !(order.isForGuest && order.seller === by.username))
         throw new Refusal('BAD_REQUEST', {
           issues: [{ path: 'email', message: 'is not for the order of a customer or a session' }],

@@ -5,7 +5,7 @@ import { salesEndMs } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { venueClockMs } from '../../terminal/venue-clock'
 import type { Unattended } from '../selling'
-import type { Attempt } from './calls'
+import type { ApiAttempt } from './calls'
 import { fetchHold, hold, readHold, release } from './holds'
 import { unapproved } from './keys'
 import { orderFor } from './own-orders'
@@ -20,7 +20,7 @@ type OrderRequest = NewOrder & { buyer(): Promise<string | undefined>; withinSha
 export async function makeOrder(
   terminal: Unattended,
   key: ApiKey,
-  { callId }: Attempt,
+  { callId }: ApiAttempt,
   request: OrderRequest,
 ): Promise<Order> {
   const { holdId: orderId = callId, tickets } = request
@@ -46,7 +46,7 @@ function requireMadeBy(callId: string, order: Order): Order {
 async function orderHold(
   terminal: Unattended,
   key: ApiKey,
-  { orderId, callId }: Attempt & { orderId: string },
+  { orderId, callId }: ApiAttempt & { orderId: string },
   request: OrderRequest,
 ): Promise<Order> {
   const { selling, replica } = terminal

@@ -1,4 +1,4 @@
-import type { Asked } from '#shared/api/http/index'
+import type { ApiInput } from '#shared/api/http/index'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { storedCode } from '../codes'
@@ -6,7 +6,7 @@ import { storedCode } from '../codes'
 /** A program passes a gift card's code on as the guest has typed it. */
 export const withStoredCodes = (
   { connection }: Uses<'connection'>,
-  payments: Asked<'createPayment'>['payments'],
+  payments: ApiInput<'createPayment'>['payments'],
 ) =>
   Promise.all(
     payments.map(async one =>

@@ -1,5 +1,5 @@
-import type { Answer, Asked } from '#shared/api/http/index'
-import type { ListedEvent, OfferedEvent, OfferedType } from '#shared/api/http/programme'
+import type { ApiOutput, ApiInput } from '#shared/api/http/index'
+import type { ApiListedEvent, OfferedEvent, OfferedType } from '#shared/api/http/programme'
 import { eventPath } from '#shared/audience/links'
 import { localAt } from '#shared/base/local-time'
 import { Refusal } from '#shared/contract/refusals'
@@ -42,7 +42,7 @@ export function publishedInventory({ inventories }: ReplicaState, eventId: strin
  * Whether an event is on at some time of a period. A bound is an instant, or a whole day on the venue's clock.
  * @throws Refusal `BAD_REQUEST` if the period ends before it begins
  */
-function during({ from, until }: Pick<Asked<'listEvents'>, 'from' | 'until'>, timeZone: string) {
+function during({ from, until }: Pick<ApiInput<'listEvents'>, 'from' | 'until'>, timeZone: string) {
   const isDay = (bound: string) => !bound.includes('T')
   const dayOf = (at: string) => (isDay(at) ? at : localAt(Date.parse(at), timeZone).slice(0, 10))
   const isInOrder = (a?: string, b?: string) =>
@@ -73,7 +73,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
   const feeOf = (event: Event) => feeIn(event, venueCharges(replica.state))
   const urlOf = ({ eventId }: Event) => publicLink(replica.state, eventPath(eventId))
 
-  const row = ({ inventory, event }: Published): ListedEvent => {
+  const row = ({ inventory, event }: Published): ApiListedEvent => {
     const priceMinor = priceFromMinor(replica.state, event.eventId, nowMs())
     return {
       ...event,
@@ -131,7 +131,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
       )
 
   return {
-    list({ limit, after, from, until, ...query }: Asked<'listEvents'>) {
+    list({ limit, after, from, until, ...query }: ApiInput<'listEvents'>) {
       const isInPeriod = during({ from, until }, timeZone())
       const everything = { ...query, withTicketsLeft: false, limit: replica.state.inventories.size }
       const matching = new Set(replica.search(everything).eventIds)
@@ -144,7 +144,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     },
     all: () => listed().map(announced),
     event: (eventId: string) => offered(publishedInventory(replica.state, eventId)),
-    plan: (eventId: string): Answer<'getPlan'> => ({
+    plan: (eventId: string): ApiOutput<'getPlan'> => ({
       areas: [...publishedInventory(replica.state, eventId).inventory.areas.values()].flatMap(
         ({ area, section }) =>
           area ? { ...area.value, places: placeCount(area.value), rows: section?.rows } : [],

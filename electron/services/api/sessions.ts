@@ -7,7 +7,7 @@ import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 
 /** Customers who are signed in through a program. A session works at every till, and only with its key. */
-export interface Sessions {
+export interface ApiSessions {
   open(key: ApiKey, username: string): Promise<{ customerId: string; session: string; until: string }>
   /** @throws Refusal `NOT_SIGNED_IN`, also once the customer is erased or merged, or has another password */
   whose(key: ApiKey, session: string): Promise<string>
@@ -18,7 +18,7 @@ export function createSessions({
   connection,
   clock,
   lease,
-}: Uses<'connection' | 'clock'> & { lease: DayLease }): Sessions {
+}: Uses<'connection' | 'clock'> & { lease: DayLease }): ApiSessions {
   const kind = keyspace.apiSession
   const markOf = async (username: string) => {
     const kv = await connection.get(keyspace.user.key(username))

@@ -1,6 +1,6 @@
 import type { ApiKey } from '#shared/api/api-keys'
-import type { Hold } from '#shared/api/http/sales'
-import type { Situation } from '#shared/api/http/situations'
+import type { ApiHold } from '#shared/api/http/sales'
+import type { ApiSituation } from '#shared/api/http/situations'
 import { keepNewest } from '#shared/base/keep-newest'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order, Place } from '#shared/orders/order'
@@ -12,7 +12,7 @@ const isCancelled = ({ inventories }: ReplicaState, eventId: string) =>
   inventories.get(eventId)?.event?.value.status === 'cancelled'
 
 /** What has become of a sold order's tickets, or of those for one event. Undefined while they are valid. */
-export function situationOf(state: ReplicaState, order: Order, eventId?: string): Situation | undefined {
+export function situationOf(state: ReplicaState, order: Order, eventId?: string): ApiSituation | undefined {
   if (order.status !== 'sold') return undefined
   const isMeant = (line: Place) => line.eventId === (eventId ?? line.eventId)
   if (order.lines.some(line => isMeant(line) && isCancelled(state, line.eventId))) return 'event-cancelled'
@@ -20,7 +20,7 @@ export function situationOf(state: ReplicaState, order: Order, eventId?: string)
 }
 
 /** A step's error, with the situation if that explains it. */
-export function explained(error: unknown, situation: Situation | undefined): unknown {
+export function explained(error: unknown, situation: ApiSituation | undefined): unknown {
   if (isRefusal(error, 'APPROVAL_NEEDED')) return new Refusal('APPROVAL_NEEDED', { situation })
   return isRefusal(error, 'ORDER_IS') ? new Refusal('ORDER_IS', { ...error.data, situation }) : error
 }
@@ -31,7 +31,7 @@ const holdsRemembered = 10_000
 export function createHeldEvents({ replica }: Uses<'replica'>) {
   const events = new Map<string, string[]>()
   return {
-    note({ keyId }: ApiKey, hold: Hold): Hold {
+    note({ keyId }: ApiKey, hold: ApiHold): ApiHold {
       events.set(`${keyId} ${hold.holdId}`, [...new Set(hold.tickets.map(({ eventId }) => eventId))])
       keepNewest(events, holdsRemembered)
       return hold
@@ -43,7 +43,7 @@ export function createHeldEvents({ replica }: Uses<'replica'>) {
         return error
       return new Refusal('HOLD_EXPIRED', {
         ...error.data,
-        situation: 'held-event-cancelled' satisfies Situation,
+        situation: 'held-event-cancelled' satisfies ApiSituation,
       })
     },
   }

@@ -11,13 +11,13 @@ const writeEveryMs = 5 * 60_000
 /** How long a till that closes waits for the cluster to take the last counts. */
 const lastWriteMs = 2_000
 
-export interface Tally {
+export interface ApiCallCounter {
   /** Notes a call that changed nothing, for the key's next record in the audit trail. */
   count(key: ApiKey, call: string): void
   close(): Promise<void>
 }
 
-interface Counted {
+interface ApiCallCounts {
   operationId: string
   actor: string
   since: string
@@ -28,10 +28,10 @@ export function createTally({
   auditLog,
   clock,
   log,
-}: Uses<'clock' | 'log'> & { auditLog(): Promise<AuditLog> }): Tally {
-  const counting = new Map<string, Counted>()
+}: Uses<'clock' | 'log'> & { auditLog(): Promise<AuditLog> }): ApiCallCounter {
+  const counting = new Map<string, ApiCallCounts>()
   /** Counts that the cluster has not confirmed. They are sent again under the same id. */
-  const due = new Set<Counted>()
+  const due = new Set<ApiCallCounts>()
   let stopWaiting: (() => void) | undefined
 
   async function write(): Promise<void> {

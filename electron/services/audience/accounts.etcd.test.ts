@@ -3,7 +3,7 @@ import { usualAudienceRules } from '#shared/audience/audience'
 import { newId } from '#shared/base/ids'
 import { contract } from '#shared/contract/index'
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
-import { chosen, type Foyer, type Guest, refusalOf, startFoyer, visitWhen } from '../../tools/testing/foyer'
+import { chosen, type TestFoyer, type TestKiosk, refusalOf, startFoyer, visitWhen } from '../../tools/testing/foyer'
 import { admin } from '../../tools/testing/printing-till'
 import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
@@ -11,13 +11,13 @@ import { smallVenue } from '../../tools/testing/venue'
 const { eventId } = smallVenue
 const password = 'correct horse'
 
-let foyer: Foyer
+let foyer: TestFoyer
 beforeAll(async () => {
   foyer = await startFoyer()
 })
 afterAll(() => foyer[Symbol.asyncDispose]())
 
-async function registered(email: string): Promise<Guest> {
+async function registered(email: string): Promise<TestKiosk> {
   const guest = foyer.guest()
   await guest.window.register({ operationId: newId(), name: 'Mira Okafor', email, password })
   return guest

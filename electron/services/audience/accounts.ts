@@ -1,4 +1,4 @@
-import type { GuestProfile } from '#shared/audience/contract'
+import type { CustomerProfile } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { readableAddress } from '#shared/base/readable-address'
 import { Refusal } from '#shared/contract/refusals'
@@ -8,12 +8,12 @@ import { audienceRulesOf } from '../../data/replica'
 import { languageOf } from '../notifications'
 import { askAtCounter, isPlainReservation, letGo } from './orders'
 import { ownData } from './own-data'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { requireListed } from './programme'
 import { createPurchases } from './purchases'
 import { phoneIdleMs, type Visit } from './visit'
 
-const shownProfile = ({ name, email, unconfirmed, phone, language }: Profile): GuestProfile => ({
+const shownProfile = ({ name, email, unconfirmed, phone, language }: Profile): CustomerProfile => ({
   name,
   email: readableAddress(unconfirmed?.email ?? email),
   ...(unconfirmed && { isUnconfirmed: true }),
@@ -28,14 +28,14 @@ export function customerOf({ state: { customer } }: Visit) {
 }
 
 /** Shows a change of the record on the customer's page, if they are still there. */
-export function showProfile(visit: Visit, changed: Profile): GuestProfile {
+export function showProfile(visit: Visit, changed: Profile): CustomerProfile {
   const { customer } = visit.state
   const profile = shownProfile(changed)
   if (customer?.username === changed.username) visit.set({ customer: { ...customer, profile } })
   return profile
 }
 
-export function signOut({ users }: AudienceParts, visit: Visit): void {
+export function signOut({ users }: KioskDependencies, visit: Visit): void {
   const { customer } = visit.state
   if (!customer) return
   visit.set({ customer: undefined })
@@ -45,10 +45,10 @@ export function signOut({ users }: AudienceParts, visit: Visit): void {
 
 /** Keeps a customer signed in until they do nothing for too long, or their session ends for another reason. */
 export function admit(
-  parts: AudienceParts,
+  parts: KioskDependencies,
   visit: Visit,
   { profile, token }: { profile: Profile; token: string },
-): GuestProfile {
+): CustomerProfile {
   const { users, replica, clock } = parts
   signOut(parts, visit)
   visit.set({ customer: { username: profile.username, token, profile: shownProfile(profile) } })
@@ -73,7 +73,7 @@ export function admit(
 }
 
 /** What a customer does with their own account. No method takes a username: it is always the visit's. */
-export function createAccounts(parts: AudienceParts, visit: Visit) {
+export function createAccounts(parts: KioskDependencies, visit: Visit) {
   const { accounts, customers, notifications } = parts
   const me = () => customerOf(visit).username
   const by = () => ({ username: me() })

@@ -5,22 +5,22 @@ import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { Basket, Wanted } from '#shared/selling/contract'
+import type { Basket, PlaceSelection } from '#shared/selling/contract'
 import { audienceRulesOf, venueOf } from '../../data/replica'
 import { isUnanswered } from '../../terminal/refusing'
 import { venueClockMs } from '../../terminal/venue-clock'
 import type { Unattended } from '../selling'
 import { createLimits } from './limits'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { keepReservations } from './reservations'
 import { sellerOf } from './seller'
 import { surplusOf } from './shrinking'
 import type { Visit } from './visit'
 
-export type Baskets = Awaited<ReturnType<typeof openBaskets>>
+export type KioskBaskets = Awaited<ReturnType<typeof openBaskets>>
 
 /** The guests' baskets. The core draws their ids, so a guest can name no basket but their own. */
-export async function openBaskets(parts: AudienceParts, terminal: Unattended, visits: ReadonlySet<Visit>) {
+export async function openBaskets(parts: KioskDependencies, terminal: Unattended, visits: ReadonlySet<Visit>) {
   const { replica, clock, signal } = parts
   const { selling } = terminal
   const reservations = await keepReservations(parts, terminal)
@@ -48,7 +48,7 @@ export async function openBaskets(parts: AudienceParts, terminal: Unattended, vi
     visit.set({ basket: undefined })
   }
 
-  async function choose(visit: Visit, wanted: Wanted[]): Promise<void> {
+  async function choose(visit: Visit, wanted: PlaceSelection[]): Promise<void> {
     if (wanted.length === 0) return release(visit)
     const held = of(visit)
     const before = held && visit.state.basket

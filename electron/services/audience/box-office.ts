@@ -1,23 +1,23 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
-import type { Baskets } from './baskets'
+import type { KioskBaskets } from './baskets'
 import { cancel, orderByCard, orderByCode, shownOrder } from './orders'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { confirmByMail } from './purchases'
-import type { Serving } from './serving'
+import type { KioskServing } from './serving'
 import { shownBasket } from './shown'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
 /** What sells to all guests. It opens when it is first needed, and the unattended terminal with it. */
-export interface Shop {
-  baskets: Baskets
-  serving: Serving
+export interface KioskShop {
+  baskets: KioskBaskets
+  serving: KioskServing
 }
 
 /** What one guest does with places and orders. */
-export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => Promise<Shop>) {
+export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: () => Promise<KioskShop>) {
   const byCode = (codes: string[]) =>
     slowed(parts, visit, { of: 'code', counts: 'refused' }, () => orderByCode(parts, codes))
 

@@ -3,13 +3,13 @@ import { windowSeller } from '#shared/audience/seller'
 import type { Input } from '#shared/contract/service'
 import type { Profile } from '#shared/customers/profile'
 import { admit, customerOf, showProfile } from './accounts'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { confirmByMail } from './purchases'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
 /** How a guest gets into an account, and changes its address or password. */
-export function createCredentials(parts: AudienceParts, visit: Visit) {
+export function createCredentials(parts: KioskDependencies, visit: Visit) {
   const { accounts, customers, users } = parts
   const me = () => customerOf(visit).username
 

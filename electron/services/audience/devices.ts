@@ -4,7 +4,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { hasTicketPrinter } from '#shared/paper/till-printers'
 import type { Uses } from '../../terminal/uses'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import type { Origin, Visit } from './visit'
 
 /**
@@ -19,13 +19,13 @@ export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'
 }
 
 /** Asks the printer itself. @throws Refusal `WINDOW_CANNOT` */
-export async function requirePaper({ paper }: AudienceParts): Promise<void> {
+export async function requirePaper({ paper }: KioskDependencies): Promise<void> {
   if ((await paper.look()).state !== 'ready') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
 }
 
 /** Has the card terminal take a payment, and shows the guest what it is doing. */
 export async function charge(
-  parts: AudienceParts,
+  parts: KioskDependencies,
   visit: Visit,
   { orderId, currency }: Order,
   { paymentId, amountMinor }: Payment,

@@ -1,4 +1,4 @@
-import type { GuestOrder, GuestPerformance } from '#shared/audience/contract'
+import type { CustomerOrder, CustomerPerformance } from '#shared/audience/contract'
 import { mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
 import { donatedMinor } from '#shared/codes/goods'
 import { isListed } from '#shared/events/event'
@@ -15,7 +15,7 @@ function performanceOf(
   { replica, clock }: Uses<'replica' | 'clock'>,
   order: Order,
   line: TicketLine,
-): GuestPerformance {
+): CustomerPerformance {
   const { eventId, eventName, eventStart } = line
   const event = replica.state.inventories.get(eventId)?.event?.value
   if (!event) return { eventId, name: eventName, start: eventStart, state: 'over', mayGiveUp: false }
@@ -34,12 +34,12 @@ function performanceOf(
   }
 }
 
-function dueBackOf({ replica }: Uses<'replica'>, order: Order): GuestOrder['dueBack'] {
+function dueBackOf({ replica }: Uses<'replica'>, order: Order): CustomerOrder['dueBack'] {
   const cashMinor = dueBackMinor({
     payments: [],
     refunds: order.refunds.filter(refund => refund.method === 'cash'),
   })
-  const parts: GuestOrder['dueBack'] = [
+  const parts: CustomerOrder['dueBack'] = [
     { way: 'counter', amountMinor: cashMinor },
     { way: shopToPay(replica.state, order) ? 'shop' : 'bank', amountMinor: dueBackMinor(order) - cashMinor },
   ]

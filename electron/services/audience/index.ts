@@ -1,16 +1,16 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 import { keepWindow } from './keep-window'
 import { createLeftOrders } from './left-orders'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 
 export { handOut, wasHandedOut } from './pickups'
 
 /** What the staff have to do with the kiosk. */
 export const leftOrdersCapability = capability({
   alsoIn: ['training'],
-  start(terminal: Terminal & { selling: Selling }) {
+  start(terminal: Terminal & { selling: SellingService }) {
     const leftOrders = terminal.running.add(createLeftOrders(terminal))
     terminal.selling.onDone(leftOrders.after)
     return { leftOrders }
@@ -20,5 +20,5 @@ export const leftOrdersCapability = capability({
 
 /** The window itself. The router passes a guest's calls on to that guest's visit. */
 export const audienceCapability = capability({
-  start: (terminal: Terminal & Omit<AudienceParts, 'pauses'>) => ({ audience: keepWindow(terminal) }),
+  start: (terminal: Terminal & Omit<KioskDependencies, 'pauses'>) => ({ audience: keepWindow(terminal) }),
 })

@@ -2,16 +2,16 @@ import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { hostOf } from '../../terminal/hosted'
 import { ensureCollectSecret } from '../orders'
 import { createSignInPauses } from '../users'
-import type { AudienceParts } from './parts'
-import type { Audience } from './service'
+import type { KioskDependencies } from './parts'
+import type { KioskService } from './service'
 
 /**
  * Loads the kiosk when its first page asks. The sales that an earlier run left half done there are ended at once, and its
  * reservations expire on time, with or without a page.
  */
-export function keepWindow(till: Omit<AudienceParts, 'pauses'>): () => Promise<Audience> {
+export function keepWindow(till: Omit<KioskDependencies, 'pauses'>): () => Promise<KioskService> {
   const { replica, terminalId, clock, signal, log } = till
-  const parts: AudienceParts = {
+  const parts: KioskDependencies = {
     ...till,
     pauses: createSignInPauses(clock),
   }
@@ -24,7 +24,7 @@ export function keepWindow(till: Omit<AudienceParts, 'pauses'>): () => Promise<A
           if (!signal.aborted)
             log.error({ 'event.action': 'pickup-left', 'order.id': orderId, err }, 'could not end a sale')
         })
-  let loaded: Promise<Audience> | undefined
+  let loaded: Promise<KioskService> | undefined
   const audience = () => (loaded ??= load().then(({ createAudience }) => createAudience(parts)))
   const { terminals, reservations } = replica.state
   if (reservations.size > 0 && [...terminals.values()].some(({ hostedBy }) => hostedBy === terminalId))

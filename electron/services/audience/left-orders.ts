@@ -3,7 +3,7 @@ import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import { keptLines, openCard } from '#shared/orders/order-rules'
-import { keyspace, type Pickup } from '../../data/keyspace'
+import { keyspace, type KioskCollection } from '../../data/keyspace'
 import { audienceRulesOf, toldState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { withChangedFields } from '../../terminal/changed-fields'
@@ -29,7 +29,7 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
     log.warn({ 'event.action': 'pickup-not-ended', err }, 'could not note that an order was handed out')
 
   /** Those that the window has given up, and those of a window that has died. */
-  const leftNow = (): Pickup[] =>
+  const leftNow = (): KioskCollection[] =>
     [...replica.state.pickups.values()].filter(
       ({ why, terminalId }) => why || !replica.state.presences.has(hostOf(replica.state, terminalId)),
     )
@@ -41,7 +41,7 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
     if (now !== told.state()) told.set(now)
   })
 
-  async function leftOrder({ orderId, terminalId }: Pickup): Promise<LeftOrder[]> {
+  async function leftOrder({ orderId, terminalId }: KioskCollection): Promise<LeftOrder[]> {
     const order = await readOrder(connection, orderId).catch(() => undefined)
     if (order?.status !== 'sold' && order?.status !== 'paying') return []
     const places = keptLines(order).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))

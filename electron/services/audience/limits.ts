@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { pricesForGuests } from '#shared/events/outsider-prices'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { audienceRulesOf, capacityOf } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
@@ -8,7 +8,7 @@ import { requireListed } from './programme'
 import type { Reservations } from './reservations'
 import type { Visit } from './visit'
 
-const countOf = (wanted: readonly Wanted[], eventId?: string) =>
+const countOf = (wanted: readonly PlaceSelection[], eventId?: string) =>
   wanted
     .filter(want => eventId === undefined || want.eventId === eventId)
     .reduce((sum, want) => sum + (want.pick === 'slot' ? 1 : want.count), 0)
@@ -22,7 +22,7 @@ export function createLimits(
   const { replica } = parts
   const rules = () => audienceRulesOf(replica.state)
 
-  function requireOffered(want: Wanted) {
+  function requireOffered(want: PlaceSelection) {
     const { eventId, ticketType } = want
     requireListed(parts, eventId)
     const type = replica.state.inventories.get(eventId)?.ticketTypes.get(ticketType)?.value
@@ -36,7 +36,7 @@ export function createLimits(
   }
 
   /** The basket in the foyer does not count, so that nobody in the network can keep that machine from selling. */
-  function requireShare(visit: Visit, wanted: readonly Wanted[]) {
+  function requireShare(visit: Visit, wanted: readonly PlaceSelection[]) {
     const { sharePercent, placesAtMost } = rules()
     const others = [...visits].flatMap(other =>
       other !== visit && other.origin.at === 'network' ? (other.state.basket?.wanted ?? []) : [],
@@ -50,13 +50,13 @@ export function createLimits(
   }
 
   return {
-    toHold(visit: Visit, wanted: readonly Wanted[]): void {
+    toHold(visit: Visit, wanted: readonly PlaceSelection[]): void {
       for (const want of wanted) requireOffered(want)
       const limit = rules().placesAtMost
       if (countOf(wanted) > limit) throw new Refusal('TOO_MANY_PLACES', { of: 'basket', limit })
       if (visit.origin.at === 'network') requireShare(visit, wanted)
     },
-    toReserve(visit: Visit, wanted: readonly Wanted[]): void {
+    toReserve(visit: Visit, wanted: readonly PlaceSelection[]): void {
       const limit = rules().reservedAtMost
       const reserved = reservations.placesOf(visit.names)
       if (reserved + countOf(wanted) > limit)

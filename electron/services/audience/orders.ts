@@ -1,5 +1,5 @@
 import { readCollectCode } from '#shared/audience/collect-code'
-import type { GuestOrder } from '#shared/audience/contract'
+import type { CustomerOrder } from '#shared/audience/contract'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
@@ -8,7 +8,7 @@ import { requireUnlocked } from '../../terminal/require-unlocked'
 import type { Uses } from '../../terminal/uses'
 import { collectCode, readOrder } from '../orders'
 import { fateOf } from './fate'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { sellerOf } from './seller'
 
 /** A reservation without an invoice, a deposit or goods. All others are the counter's business. */
@@ -19,7 +19,7 @@ const mayCancel = ({ replica }: Uses<'replica'>, order: Order): boolean =>
   isPlainReservation(order) &&
   order.lines.every(({ eventId }) => replica.state.inventories.get(eventId)?.event?.value.visitorsCancel)
 
-export function shownOrder(parts: Uses<'replica' | 'clock'>, order: Order): GuestOrder {
+export function shownOrder(parts: Uses<'replica' | 'clock'>, order: Order): CustomerOrder {
   return {
     ...order,
     code: collectCode(parts, order),
@@ -30,7 +30,7 @@ export function shownOrder(parts: Uses<'replica' | 'clock'>, order: Order): Gues
 }
 
 async function withNumber(
-  { connection, orders, replica }: AudienceParts,
+  { connection, orders, replica }: KioskDependencies,
   typed: string,
 ): Promise<Order | undefined> {
   const number = typed.toUpperCase()
@@ -48,13 +48,13 @@ async function withNumber(
 const unknown = () => new Refusal('NOT_FOUND', { what: 'order', id: '' })
 
 /** Only a guest who has proved that the order is hers learns of its lock. A lost order is always locked. */
-function unlessLocked({ replica }: AudienceParts, order: Order): Order {
+function unlessLocked({ replica }: KioskDependencies, order: Order): Order {
   requireUnlocked(replica.state, 'order', order.orderId)
   return order
 }
 
 /** @throws Refusal `NOT_FOUND`, `LOCKED_AFTER_RESTORE` */
-export async function orderByCode(parts: AudienceParts, readings: readonly string[]): Promise<Order> {
+export async function orderByCode(parts: KioskDependencies, readings: readonly string[]): Promise<Order> {
   for (const read of readings.map(readCollectCode)) {
     const order = read && (await withNumber(parts, read.number))
     if (order && collectCode(parts, order) === read.code) return unlessLocked(parts, order)
@@ -63,7 +63,7 @@ export async function orderByCode(parts: AudienceParts, readings: readonly strin
 }
 
 /** @throws Refusal `NOT_FOUND`, `LOCKED_AFTER_RESTORE` */
-export async function orderByCard(parts: AudienceParts, number: string, lastFour: string): Promise<Order> {
+export async function orderByCard(parts: KioskDependencies, number: string, lastFour: string): Promise<Order> {
   const order = await withNumber(parts, number)
   if (order?.payments.some(payment => payment.status === 'captured' && payment.cardLastFour === lastFour))
     return unlessLocked(parts, order)
@@ -71,14 +71,14 @@ export async function orderByCard(parts: AudienceParts, number: string, lastFour
 }
 
 /** Lets a reservation go. Every try is the same step. */
-export async function letGo(parts: AudienceParts, { orderId }: Order): Promise<Order> {
+export async function letGo(parts: KioskDependencies, { orderId }: Order): Promise<Order> {
   const { selling } = await parts.unattended()
   const step = { orderId, operationId: `let-go.${orderId}`, why: 'let-go' } as const
   return selling.releaseReservation(sellerOf(parts), step)
 }
 
 /** @throws Refusal `ASK_AT_COUNTER` */
-export async function cancel(parts: AudienceParts, order: Order): Promise<Order> {
+export async function cancel(parts: KioskDependencies, order: Order): Promise<Order> {
   if (order.status === 'released') return order
   if (!mayCancel(parts, order)) throw askAtCounter('staff-only', order)
   return letGo(parts, order)

@@ -1,12 +1,12 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { AudienceRules } from '#shared/audience/audience'
+import type { KioskRules } from '#shared/audience/audience'
 import { newId } from '#shared/base/ids'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import { unpackPlan } from '#shared/halls/packed'
 import { keyspace } from '../../data/keyspace'
-import { chosen, type Foyer, firstOf, type Guest, refusalOf, startFoyer } from '../../tools/testing/foyer'
+import { chosen, type TestFoyer, firstOf, type TestKiosk, refusalOf, startFoyer } from '../../tools/testing/foyer'
 import { publishPlanAt } from '../../tools/testing/halls'
 import { asProposed } from '../../tools/testing/moving'
 import { cash, newSale, seats, standing } from '../../tools/testing/terminal'
@@ -16,7 +16,7 @@ const { eventId } = smallVenue
 const minuteMs = 60_000
 const mira = { name: 'Mira Okafor', email: 'mira@example.org', password: 'correct horse' }
 
-let foyer: Foyer
+let foyer: TestFoyer
 beforeEach(async () => {
   foyer = await startFoyer()
 })
@@ -26,10 +26,10 @@ async function phone(address: string, key?: string) {
   const guest = foyer.guest({ at: 'network', address })
   return { ...guest, ...(await guest.window.rejoin({ key })) }
 }
-const visitOf = ({ window }: Guest) => firstOf(window.visit())
-const held = async (guest: Guest) => (await visitOf(guest)).basket?.lines.length
+const visitOf = ({ window }: TestKiosk) => firstOf(window.visit())
+const held = async (guest: TestKiosk) => (await visitOf(guest)).basket?.lines.length
 
-async function setRules(change: Partial<AudienceRules>) {
+async function setRules(change: Partial<KioskRules>) {
   const seen = await foyer.staff.audienceDesk.rules()
   await foyer.staff.audienceDesk.setRules({ seen, wanted: { ...seen, ...change } })
 }
@@ -39,7 +39,7 @@ it('lets a basket grow by what is free, gives the last place to one of two phone
   const [one, other] = [await phone('10.0.0.1'), await phone('10.0.0.2')]
   for (let count = 1; count <= 5; count++) await chosen(one, standing(count))
   await chosen(other, standing(1))
-  const oneMore = (guest: Guest, has: number) => refusalOf(chosen(guest, [...standing(has), ...standing(1)]))
+  const oneMore = (guest: TestKiosk, has: number) => refusalOf(chosen(guest, [...standing(has), ...standing(1)]))
   expect(await Promise.all([oneMore(one, 5), oneMore(other, 1)])).toEqual(
     expect.arrayContaining(['answered', expect.objectContaining({ code: 'SOLD_OUT', left: 0 })]),
   )
@@ -208,7 +208,7 @@ it('confirms a reservation by mail, and mails a customer’s own tickets on requ
   const { staff } = foyer
   const guest = await withTickets(0)
   const { number, orderId } = guest.order
-  const mailBy = ({ window }: Guest) => window.mailOrder({ operationId: newId(), number })
+  const mailBy = ({ window }: TestKiosk) => window.mailOrder({ operationId: newId(), number })
   const queued = async (order: { orderId: string }) => (await firstOf(staff.mail.ofOrder(order))).messages
   expect(await guest.shown()).toMatchObject({ canBeMailed: false })
   expect(await refusalOf(mailBy(guest))).toEqual({ code: 'NO_MAIL_ADDRESS' })

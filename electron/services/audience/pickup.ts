@@ -9,7 +9,7 @@ import { instantOf } from '../../platform/clock'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { readOrder } from '../orders'
 import type { Unattended } from '../selling'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { endPickup } from './pickups'
 import { sellerOf } from './seller'
 
@@ -60,7 +60,7 @@ export async function settle(
  * @param operationId the step that was to pay a reservation. A start has settled those of earlier runs.
  * @throws ClusterFailure
  */
-export async function clearUp(parts: AudienceParts, orderId: string, operationId?: string): Promise<void> {
+export async function clearUp(parts: KioskDependencies, orderId: string, operationId?: string): Promise<void> {
   const terminal = await parts.unattended()
   // After these two, no late message can begin the payment or make the order.
   if (operationId) await terminal.selling.settleStep({ orderId, operationId })

@@ -1,6 +1,6 @@
 import { v5 } from 'uuid'
 import { comingIn } from '#shared/audience/coming'
-import type { GuestOrder } from '#shared/audience/contract'
+import type { CustomerOrder } from '#shared/audience/contract'
 import { readableAddress } from '#shared/base/readable-address'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
@@ -11,15 +11,15 @@ import { settingOf } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { addressOfOrder, sendOrder } from '../mail'
 import { shownOrder } from './orders'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { sellerOf } from './seller'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
-const sendsMail = ({ replica }: AudienceParts) => settingOf(replica.state, 'mail') !== undefined
+const sendsMail = ({ replica }: KioskDependencies) => settingOf(replica.state, 'mail') !== undefined
 
 /** @returns the address that it goes to @throws Refusal `NO_MAIL_ADDRESS`, `ORDER_IS` */
-async function mail(parts: AudienceParts, order: Order, occasion: string): Promise<string> {
+async function mail(parts: KioskDependencies, order: Order, occasion: string): Promise<string> {
   const { orderId } = order
   const address = sendsMail(parts) && (await addressOfOrder(parts, order))
   if (!address) throw new Refusal('NO_MAIL_ADDRESS', {})
@@ -29,18 +29,18 @@ async function mail(parts: AudienceParts, order: Order, occasion: string): Promi
 }
 
 /** Mails a new reservation's code, where that is possible. The reservation stands either way. @returns the address */
-export const confirmByMail = (parts: AudienceParts, order: Order): Promise<string | undefined> =>
+export const confirmByMail = (parts: KioskDependencies, order: Order): Promise<string | undefined> =>
   mail(parts, order, 'reserved').catch((err: unknown) => {
     if (!isRefusal(err, 'NO_MAIL_ADDRESS'))
       parts.log.warn({ 'event.action': 'mail-not-queued', err }, 'could not email a reservation confirmation')
     return undefined
   })
 
-const nextStartMs = (order: GuestOrder) =>
+const nextStartMs = (order: CustomerOrder) =>
   Math.min(Number.MAX_SAFE_INTEGER, ...comingIn(order).map(({ start }) => Date.parse(start)))
 
 /** A phone shows the same tickets that a mail would carry. */
-function withDoorCodes({ paper }: AudienceParts, order: Order, shown: GuestOrder): GuestOrder {
+function withDoorCodes({ paper }: KioskDependencies, order: Order, shown: CustomerOrder): CustomerOrder {
   const coming = hasValidTickets(order) ? comingIn(shown).map(({ eventId }) => eventId) : []
   if (coming.length === 0) return shown
   const coded = paper.codedTickets(order).filter(({ eventId }) => coming.includes(eventId))
@@ -52,7 +52,7 @@ function withDoorCodes({ paper }: AudienceParts, order: Order, shown: GuestOrder
 }
 
 /** A customer's orders and tickets. @param own reads the orders that the visit's customer may see */
-export function createPurchases(parts: AudienceParts, visit: Visit, readOrders: () => Promise<Order[]>) {
+export function createPurchases(parts: KioskDependencies, visit: Visit, readOrders: () => Promise<Order[]>) {
   function purchase(order: Order) {
     const shown = shownOrder(parts, order)
     return {

@@ -4,10 +4,10 @@ import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { orderIn, orderKey, readOrder } from '../orders'
 import type { Unattended } from '../selling'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { sellerOf } from './seller'
 
-interface Kept {
+interface KioskReservation {
   order: Order
   /** What limits count its guest by. */
   names: readonly string[]
@@ -30,9 +30,9 @@ const readAtOnce = 32
  * Finds the window's reservations, and releases each when its time is over. A counter's stay until their places are
  * needed, but those of guests would pile up and make the venue look full.
  */
-export async function keepReservations(parts: AudienceParts, terminal: Unattended): Promise<Reservations> {
+export async function keepReservations(parts: KioskDependencies, terminal: Unattended): Promise<Reservations> {
   const { connection, replica, clock, log, signal } = parts
-  const kept = new Map<string, Kept>()
+  const kept = new Map<string, KioskReservation>()
 
   function forget(key: string) {
     kept.get(key)?.stop()
@@ -95,7 +95,7 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
     for (const key of [...kept.keys()]) forget(key)
   })
 
-  const linesOf = (fits: (one: Kept) => boolean) =>
+  const linesOf = (fits: (one: KioskReservation) => boolean) =>
     [...kept.values()].filter(fits).flatMap(({ order }) => order.lines)
   return {
     note,

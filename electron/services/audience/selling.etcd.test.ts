@@ -7,7 +7,7 @@ import { auditKeyspace } from '../../checks/audit/audit-keyspace'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace, printable } from '../../data/keyspace'
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
-import { chosen, type Foyer, firstOf, refusalOf, startFoyer, visitWhen } from '../../tools/testing/foyer'
+import { chosen, type TestFoyer, firstOf, refusalOf, startFoyer, visitWhen } from '../../tools/testing/foyer'
 import { untilReportsStart } from '../../tools/testing/patience'
 import { settingsFor } from '../../tools/testing/printing-till'
 import { held, seats, standing } from '../../tools/testing/terminal'
@@ -15,7 +15,7 @@ import { startUnluckyTerminal, type UnluckyTerminal } from '../../tools/testing/
 import { smallVenue } from '../../tools/testing/venue'
 import { lostStep } from '../selling'
 import { openBaskets } from './baskets'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { clearUp } from './pickup'
 import { Visit } from './visit'
 
@@ -27,7 +27,7 @@ const placesLeft = async () => {
   return item.kind === 'snapshot' && item.value.events[0]?.left
 }
 
-let foyer: Foyer
+let foyer: TestFoyer
 beforeEach(async () => {
   foyer = await startFoyer()
 })
@@ -271,8 +271,8 @@ it('frees a reservation on time after a restart, before any guest has come', asy
 
 /** The parts of a window that sells at this terminal. It has no devices and no customers. */
 function windowAt({ parts }: UnluckyTerminal) {
-  const some: Partial<AudienceParts> = parts
-  return some as AudienceParts
+  const some: Partial<KioskDependencies> = parts
+  return some as KioskDependencies
 }
 
 it('counts a reservation whose answer was lost, and frees it although the first try fails', async () => {

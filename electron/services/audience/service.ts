@@ -1,13 +1,13 @@
-import type { AudienceWelcome, Visit as VisitView } from '#shared/audience/contract'
+import type { KioskWelcome, KioskVisit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
 import { audienceRulesOf, settingOf, venueCharges, venueOf } from '../../data/replica'
 import { createAccounts, signOut } from './accounts'
 import { openBaskets } from './baskets'
-import { createBoxOffice, type Shop } from './box-office'
+import { createBoxOffice, type KioskShop } from './box-office'
 import { createCredentials } from './credentials'
 import { devicesAt } from './devices'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { createProgramme } from './programme'
 import { createServing } from './serving'
 import { shownBasket } from './shown'
@@ -18,10 +18,10 @@ import { createWaitingList } from './waiting-list'
 export { clearUp } from './pickup'
 export type { Origin } from './visit'
 
-export type Audience = ReturnType<typeof createAudience>
+export type KioskService = ReturnType<typeof createAudience>
 
 /** The kiosk. Its pages get the methods of their own visit, and nothing else of the till. */
-export function createAudience(parts: AudienceParts) {
+export function createAudience(parts: KioskDependencies) {
   const { replica, clock } = parts
   const programme = createProgramme(parts)
   const visits = createVisits(parts, {
@@ -29,10 +29,10 @@ export function createAudience(parts: AudienceParts) {
     freeBasket: visit => visit.atLast(async () => opened?.baskets.release(visit)),
   })
   const served = new WeakMap<Visit, ReturnType<typeof methodsOf>>()
-  let opening: Promise<Shop> | undefined
-  let opened: Shop | undefined
+  let opening: Promise<KioskShop> | undefined
+  let opened: KioskShop | undefined
 
-  async function openShop(): Promise<Shop> {
+  async function openShop(): Promise<KioskShop> {
     try {
       const terminal = await parts.unattended()
       opened = {
@@ -64,7 +64,7 @@ export function createAudience(parts: AudienceParts) {
     })
   }
 
-  function welcome({ origin }: Visit): AudienceWelcome {
+  function welcome({ origin }: Visit): KioskWelcome {
     const { name: venueName, timeZone = 'UTC', businessDayStartsAt } = venueOf(replica.state) ?? {}
     return {
       version: parts.auditLog.version ?? '',

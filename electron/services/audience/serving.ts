@@ -1,4 +1,4 @@
-import type { Served } from '#shared/audience/contract'
+import type { KioskSaleResult } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { salesEndMs } from '#shared/events/event'
@@ -11,22 +11,22 @@ import type { Unattended } from '../selling'
 import { whose } from './baskets'
 import { charge, devicesAt, requirePaper } from './devices'
 import { askAtCounter, isPlainReservation, shownOrder } from './orders'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { beginPickup, clearUp, leaveToCounter, settle } from './pickup'
 import { endPickup, handOut, wasHandedOut } from './pickups'
 import { sellerOf } from './seller'
 import type { Visit } from './visit'
 
-export type Serving = ReturnType<typeof createServing>
+export type KioskServing = ReturnType<typeof createServing>
 
 /** The order that is served, and for a reservation the step that begins its payment. */
-interface Sale {
+interface KioskSaleRef {
   orderId: string
   operationId?: string
 }
 
 /** Takes money and prints tickets, for one guest at a time: the till has one card terminal and one printer. */
-export function createServing(parts: AudienceParts, terminal: Unattended) {
+export function createServing(parts: KioskDependencies, terminal: Unattended) {
   const { replica, paper, clock, signal, log } = parts
   const { selling } = terminal
   let isBusy = false
@@ -34,7 +34,7 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
   const clearing = new Set<string>()
 
   /** Checks the devices, and then pays and prints the order that `begin` gives. */
-  async function serve(visit: Visit, sale: Sale, dueMinor: number, begin: () => Promise<Order>) {
+  async function serve(visit: Visit, sale: KioskSaleRef, dueMinor: number, begin: () => Promise<Order>) {
     const { pays, prints } = devicesAt(parts, visit.origin)
     if (dueMinor > 0 && !pays) throw new Refusal('WINDOW_CANNOT', { why: 'no-card-terminal' })
     if (visit.origin.at !== 'foyer') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
@@ -48,7 +48,7 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
     }
   }
 
-  async function withPickup(visit: Visit, sale: Sale, begin: () => Promise<Order>): Promise<Served> {
+  async function withPickup(visit: Visit, sale: KioskSaleRef, begin: () => Promise<Order>): Promise<KioskSaleResult> {
     const { orderId } = sale
     const isOwn = await beginPickup(terminal, orderId).catch((error: unknown) => giveUp(sale, error))
     if (!isOwn) throw new Refusal('WINDOW_CANNOT', { why: 'busy' })
@@ -75,13 +75,13 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
   }
 
   /** A plain refusal has changed nothing. After any other failure, a late message may still change the order. */
-  async function giveUp({ orderId, operationId }: Sale, error: unknown): Promise<never> {
+  async function giveUp({ orderId, operationId }: KioskSaleRef, error: unknown): Promise<never> {
     if (isRefusal(error) && error.code !== 'OUTCOME_UNKNOWN') await end(orderId)
     else later(orderId, () => clearUp(parts, orderId, operationId))
     throw error
   }
 
-  async function print(visit: Visit, order: Order): Promise<Served> {
+  async function print(visit: Visit, order: Order): Promise<KioskSaleResult> {
     if (!(await handOut(terminal, sellerOf(parts), order))) throw askAtCounter('collected', order)
     visit.set({ isPrinting: true })
     const isOut = await paper.handOver(order).finally(() => visit.set({ isPrinting: false }))
@@ -127,7 +127,7 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
     },
 
     /** @throws Refusal `ASK_AT_COUNTER`, `WINDOW_CANNOT` */
-    async collect(visit: Visit, order: Order): Promise<Served> {
+    async collect(visit: Visit, order: Order): Promise<KioskSaleResult> {
       const { orderId, totalMinor } = order
       if (replica.state.pickups.has(orderId)) throw askAtCounter('staff-only', order)
       if (order.status !== 'paying' && keptLines(order).length === 0) throw askAtCounter('over', order)

@@ -1,4 +1,4 @@
-import type { GuestBasket, GuestTicket, ListedEvent } from '#shared/audience/contract'
+import type { CustomerBasket, CustomerTicket, KioskEvent } from '#shared/audience/contract'
 import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import type { Event, TicketType } from '#shared/events/event'
 import { pricesForGuests } from '#shared/events/outsider-prices'
@@ -15,7 +15,7 @@ const shownType = (type: TicketType, feeMinor: number): TicketType => ({
   prices: pricesForGuests(type).map(price => ({ ...price, priceMinor: withFeeMinor(price, feeMinor) })),
 })
 
-export const shownRow = (row: EventSummary, feeMinor: number): ListedEvent => ({
+export const shownRow = (row: EventSummary, feeMinor: number): KioskEvent => ({
   ...row,
   fromMinor: row.fromMinor && row.fromMinor + feeMinor,
 })
@@ -67,7 +67,7 @@ export const shownChange = (
 export function shownTickets(
   of: Pick<Order, 'lines' | 'discounts' | 'fees'>,
   lines: readonly TicketLine[] = of.lines,
-): GuestTicket[] {
+): CustomerTicket[] {
   const paid = paidPricesMinor(of)
   return lines.map(line => ({
     ...line,
@@ -75,7 +75,7 @@ export function shownTickets(
   }))
 }
 
-export const shownBasket = (basket: Basket): GuestBasket => ({
+export const shownBasket = (basket: Basket): CustomerBasket => ({
   ...basket,
   lines: shownTickets({ ...basket, discounts: [] }),
   feeMinor: feesBorneMinor(basket, basket.lines),

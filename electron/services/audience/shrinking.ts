@@ -1,15 +1,15 @@
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 
-const fulfils = (line: TicketLine, want: Wanted) =>
+const fulfils = (line: TicketLine, want: PlaceSelection) =>
   line.eventId === want.eventId &&
   line.ticketType === want.ticketType &&
   line.priceType === want.priceType &&
   (want.pick === 'any' || (want.pick === 'slot' && isSamePlace(line, want)))
 
 /** The tickets that a basket has beyond what is wanted. Undefined if something is wanted that it does not have. */
-export function surplusOf(lines: readonly TicketLine[], wanted: readonly Wanted[]): TicketLine[] | undefined {
+export function surplusOf(lines: readonly TicketLine[], wanted: readonly PlaceSelection[]): TicketLine[] | undefined {
   let rest = [...lines]
   for (const want of wanted) {
     const count = want.pick === 'slot' ? 1 : want.count

@@ -1,5 +1,5 @@
 import { isRefusal } from '#shared/contract/refusals'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import type { Visit } from './visit'
 
 /**
@@ -10,7 +10,7 @@ import type { Visit } from './visit'
  * @throws Refusal `SIGN_IN_PAUSED`
  */
 export async function slowed<T>(
-  { pauses }: Pick<AudienceParts, 'pauses'>,
+  { pauses }: Pick<KioskDependencies, 'pauses'>,
   { origin }: Visit,
   how: { of: string; counts: 'all' | 'refused'; about?: string },
   work: () => Promise<T>,

@@ -1,17 +1,17 @@
 import { bulkhead } from 'cockatiel'
-import type { GuestProfile, Visit as VisitView } from '#shared/audience/contract'
+import type { CustomerProfile, KioskVisit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { toldState } from '../../data/replica'
 
 /** Where a page of the audience runs. Its host decides that. `address` is that of the guest's device. */
 export type Origin = { at: 'foyer' } | { at: 'network'; address: string }
 
-interface State {
+interface VisitState {
   /** `wanted` is what the guest has asked for last. */
-  basket?: { basketId: string; orderId: string; wanted: readonly Wanted[] } | undefined
-  customer?: { username: string; token: string; profile: GuestProfile } | undefined
+  basket?: { basketId: string; orderId: string; wanted: readonly PlaceSelection[] } | undefined
+  customer?: { username: string; token: string; profile: CustomerProfile } | undefined
   paying?: (NonNullable<VisitView['paying']> & { paymentId: string }) | undefined
   isPrinting?: boolean
 }
@@ -24,7 +24,7 @@ export const phoneIdleMs = 12 * 3_600_000
 
 /** What the core knows of one guest. Its work runs one step at a time. */
 export class Visit {
-  readonly told = toldState<State>({})
+  readonly told = toldState<VisitState>({})
   /** Tells the guests apart who come to one screen one after another. */
   stranger = newId()
   /** When the guest last did something, on the monotonic clock. */
@@ -40,11 +40,11 @@ export class Visit {
     readonly closed: AbortSignal,
   ) {}
 
-  get state(): State {
+  get state(): VisitState {
     return this.told.state()
   }
 
-  set(change: State): void {
+  set(change: VisitState): void {
     this.told.set({ ...this.state, ...change })
   }
 

@@ -10,13 +10,13 @@ import { waitingListAt } from '../selling'
 import { onceSwitchedOn } from '../settings'
 import { customerOf } from './accounts'
 import { askAtCounter, isPlainReservation } from './orders'
-import type { AudienceParts } from './parts'
+import type { KioskDependencies } from './parts'
 import { requireListed } from './programme'
 import { sellerOf } from './seller'
 import type { Visit } from './visit'
 
 /** A customer's own turns on the counter's waiting lists. Offers go by email, so the address must be confirmed. */
-export function createWaitingList(parts: AudienceParts, visit: Visit) {
+export function createWaitingList(parts: KioskDependencies, visit: Visit) {
   const { connection, replica, clock, accounts, customers, waiting, settings } = parts
   const me = () => customers.profile(customerOf(visit).username)
 

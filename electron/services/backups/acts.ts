@@ -15,7 +15,7 @@ import { requireNodeAgent } from '../../cluster/node-agent'
 import { keyspace } from '../../data/keyspace'
 import { settingOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
-import type { Entry } from '../../terminal/audit-log'
+import type { AuditLogEntry } from '../../terminal/audit-log'
 import type { Home } from '../../terminal/home'
 import { type RecordsLater, recordLater } from '../../terminal/record-later'
 import type { TerminalParts } from '../../terminal/uses'
@@ -51,7 +51,7 @@ export interface ActsOptions extends TerminalParts, RecordsLater {
 }
 
 /** The context of one backup operation: its user, its folder and its progress callback. */
-export interface Way {
+export interface BackupRunOptions {
   by: string
   folder: string
   /** Where the folder's drive must be mounted, if that is known. */
@@ -60,7 +60,7 @@ export interface Way {
   onStep(step: BackupTask['step'], share?: number): void
 }
 
-type Found = NonNullable<Backup['found']>
+type BackupFindings = NonNullable<Backup['found']>
 
 /**
  * The backup operations, each written to the audit trail. They throw BackupFailure, LocalClusterFailure and
@@ -70,7 +70,7 @@ export function createActs(options: ActsOptions) {
   const { connection, replica, auditLog, terminalId, clock, log, binary, dataDir, home } = options
   const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 + usualWay.restsAtMostMs } = options
 
-  async function save({ folder, mountPoint, signal, onStep }: Way): Promise<Backup & Taker> {
+  async function save({ folder, mountPoint, signal, onStep }: BackupRunOptions): Promise<Backup & Taker> {
     onStep('saving')
     const taker = { terminalId, ownerId: await ownerIdOf(connection, replica) }
     // Whole seconds, as in the file name.
@@ -101,7 +101,7 @@ export function createActs(options: ActsOptions) {
     folder: string,
     name: string,
     { house: _house, ...found }: CheckedBackup,
-  ): Promise<Found> {
+  ): Promise<BackupFindings> {
     const noted = { at: instantOf(clock), ...found }
     await whileAnswering(folder, patienceMs, () => writeNote(join(folder, name), noted))
     return noted
@@ -111,7 +111,7 @@ export function createActs(options: ActsOptions) {
   function telling(
     folder: string,
     { takenAt, bytes, terminalId: taker = terminalId }: BackupFile,
-    { revision, keys, violations }: Pick<Found, 'revision' | 'keys' | 'violations'>,
+    { revision, keys, violations }: Pick<BackupFindings, 'revision' | 'keys' | 'violations'>,
     oldestAt?: string,
   ): Op[] {
     const verified = { takenAt, terminalId: taker, folder, revision, bytes, keys, oldestAt }
@@ -122,7 +122,7 @@ export function createActs(options: ActsOptions) {
     tryOut,
 
     /** Takes a backup, verifies it, and deletes outdated backups. @returns its path */
-    async backUp(way: Way, dayOf: (at: number) => number): Promise<string> {
+    async backUp(way: BackupRunOptions, dayOf: (at: number) => number): Promise<string> {
       const { by, folder } = way
       const backup = await save(way)
       const { name } = backup
@@ -132,7 +132,7 @@ export function createActs(options: ActsOptions) {
         const { size: bytes } = await whileAnswering(folder, patienceMs, () => stat(join(folder, name)))
         const kept = await whileAnswering(folder, patienceMs, () => listBackups(folder))
         const oldestAt = kept.findLast(({ ownerId }) => ownerId === backup.ownerId)?.takenAt
-        const entry: Entry = {
+        const entry: AuditLogEntry = {
           actor: by,
           action: 'backup-made',
           subject: keyspace.config.backup.key(),
@@ -157,7 +157,7 @@ export function createActs(options: ActsOptions) {
      * @returns `prepared` for another venue's backup. This terminal must never see that venue, so the caller starts it
      * again, which replaces the cluster.
      */
-    async restore(way: Way, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
+    async restore(way: BackupRunOptions, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
       const { signal, onStep } = way
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup

@@ -7,7 +7,7 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
-import type { Settings } from '../settings'
+import type { SettingsService } from '../settings'
 import type { Recovery } from './recovery'
 import { createBackups } from './service'
 import { removableDrives } from './stick/drives'
@@ -19,7 +19,7 @@ export type { Backups } from './service'
 
 export const backupsCapability = capability({
   start(
-    terminal: Terminal & { computer: Computer; settings: Settings; recovery: Recovery; welcome(): Welcome },
+    terminal: Terminal & { computer: Computer; settings: SettingsService; recovery: Recovery; welcome(): Welcome },
   ) {
     const { dataDir, home, isInFoyer, health, startAgain } = terminal.computer
     const backups = createBackups({

@@ -13,8 +13,8 @@ import { bookedAgain } from './lost/booked-again'
 import { leftBy } from './lost/described'
 import { skipNumbers } from './lost/numbers'
 import { lostCards, originOf } from './lost/origin'
-import { keptForAll, type Plan, planned } from './lost/plan'
-import { type Loss, type LostRecord, lostMoney, lostSteps, readLoss } from './lost/records'
+import { keptForAll, type LostSalePlan, planned } from './lost/plan'
+import { type LostOrderChanges, type LostRecord, lostMoney, lostSteps, readLoss } from './lost/records'
 
 /** What people decide about sales that the cluster has forgotten. */
 export type LostSales = Service<'backups', 'settleLost' | 'settleConflict' | 'bringBack'>
@@ -78,8 +78,8 @@ export function createLostSales(options: LostSalesOptions): LostSales {
 async function carryOut(
   options: LostSalesOptions,
   { by, operationId }: Pick<OrderStep, 'by' | 'operationId'>,
-  loss: Loss,
-  plan: Plan,
+  loss: LostOrderChanges,
+  plan: LostSalePlan,
 ): Promise<boolean> {
   const { auditLog, replica, terminalId, clock } = options
   const { before, after } = plan

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import { keyspace } from '../../data/keyspace'
-import { missingSalesIn, type Replica, type Told, toldState } from '../../data/replica'
+import { missingSalesIn, type Replica, type ObservableState, toldState } from '../../data/replica'
 
 /** Shows cashiers the lost sales, and the tills whose sales may also be missing. */
-export function tellMissing(replica: Replica): Told<MissingSales> & { close(): void } {
+export function tellMissing(replica: Replica): ObservableState<MissingSales> & { close(): void } {
   const { set, ...told } = toldState(missingSalesIn(replica))
   const close = replica.onChange(({ anew, lostSales, welcome, kinds }) => {
     if (!anew && !lostSales && !welcome && !kinds.has(keyspace.config.restored.name)) return

@@ -17,18 +17,18 @@ import type { Log } from '../../platform/logging/log'
 import { rm } from '../../platform/os/file-system'
 import { restoredStep } from './restored-step'
 import { restoreAt } from './restoring/at-node-agent'
-import { backupsAt, type Chosen, checkingOnce, findBackup, type Offered, orRefused } from './restoring/files'
+import { backupsAt, type ChosenBackup, checkingOnce, findBackup, type BackupFolderListing, orRefused } from './restoring/files'
 import { previewOf } from './restoring/preview'
 import { decryptInto } from './stick/encrypted-file'
 
 /** The steps of a guided restore. All throw the refusal `RESCUE_FAILED`. */
 export interface Restorer {
   /** The backups at a path, the newest first; by default, in the till's backup folder. */
-  backups(path: string | undefined): Promise<Offered>
-  decrypt(chosen: Chosen, key: string): Promise<{ folder: string; name: string }>
-  preview(chosen: Chosen): Promise<RestorePreview>
+  backups(path: string | undefined): Promise<BackupFolderListing>
+  decrypt(chosen: ChosenBackup, key: string): Promise<{ folder: string; name: string }>
+  preview(chosen: ChosenBackup): Promise<RestorePreview>
   /** Makes all nodes anew from a backup. @throws Refusal `CLUSTER_BUSY`, `NOT_FOUND` */
-  restore(chosen: Chosen, restoreId: string | undefined): Promise<void>
+  restore(chosen: ChosenBackup, restoreId: string | undefined): Promise<void>
 }
 
 /** Recovery for a till whose own nodes do not start. Nobody can sign in then, and no other page works. */
@@ -50,7 +50,7 @@ export interface SaleMade {
   at: string
 }
 
-type Source = Pick<Backup, 'name' | 'takenAt'> & { path: string; revision: number }
+type RescueSource = Pick<Backup, 'name' | 'takenAt'> & { path: string; revision: number }
 
 export interface RescueOptions {
   dataDir: string
@@ -113,7 +113,7 @@ export function createRescue(options: RescueOptions): Rescue {
   }
 
   /** Prepares the data that replaces the nodes at the terminal's next start. */
-  const prepare = async ({ path, name, takenAt, revision }: Source, restoreId?: string): Promise<void> => {
+  const prepare = async ({ path, name, takenAt, revision }: RescueSource, restoreId?: string): Promise<void> => {
     const owed = (aside?: string) =>
       restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision })
     const nodeAgent = options.nodeAgent?.()

@@ -13,16 +13,16 @@ const openedMs = 15 * 60_000
 const settledMs = 5 * 60_000
 
 /** Counts business days, such as `businessDays` does. */
-type DayOf = (at: number) => number
+type BackupDayResolver = (at: number) => number
 
 /**
  * The backups to delete.
  * @param taken when each backup was taken, and whether it passed verification
  */
-export function outdated<T extends { at: number; isGood: boolean }>(taken: readonly T[], dayOf: DayOf): T[] {
+export function outdated<T extends { at: number; isGood: boolean }>(taken: readonly T[], dayOf: BackupDayResolver): T[] {
   const newestFirst = [...taken].sort((a, b) => b.at - a.at)
   const stays = new Set([...newestFirst.slice(0, kept.last), newestFirst.find(({ isGood }) => isGood)])
-  const oneOfEach = (most: number, periodOf: DayOf) => {
+  const oneOfEach = (most: number, periodOf: BackupDayResolver) => {
     const periods = new Map<number, T>()
     for (const one of newestFirst) {
       const period = periodOf(one.at)
@@ -42,7 +42,7 @@ export function outdated<T extends { at: number; isGood: boolean }>(taken: reado
  * the till is being opened.
  * @param lastAt when the last one was begun
  */
-export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: DayOf): number {
+export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: BackupDayResolver): number {
   const soonest = startedAt + openedMs
   if (lastAt === undefined) return soonest
   const next = lastAt + hourMs
@@ -61,7 +61,7 @@ export const dueAfterTakeOver = (
   (lastAt ?? 0) < takenOverAt ? Math.max(startedAt, takenOverAt) + recoveredMs : Number.POSITIVE_INFINITY
 
 /** The first minute after `from` that belongs to the next day, at most `until`. */
-function dayEnd(from: number, until: number, dayOf: DayOf): number {
+function dayEnd(from: number, until: number, dayOf: BackupDayResolver): number {
   let [before, after] = [from, until]
   while (after - before > 60_000) {
     const middle = (before + after) / 2

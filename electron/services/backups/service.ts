@@ -13,12 +13,12 @@ import { BackupFailure } from '../../cluster/etcd/backup/failure'
 import { revisionsToSkip } from '../../cluster/etcd/backup/revisions-to-skip'
 import { removeLeftCopies } from '../../cluster/etcd/backup/throw-away'
 import type { HealthWatch } from '../../cluster/etcd/health'
-import { conflictsIn, lostSalesIn, restoreEpochIn, settingOf, type Told, toldState } from '../../data/replica'
+import { conflictsIn, lostSalesIn, restoreEpochIn, settingOf, type ObservableState, toldState } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { readTypedPath } from '../../platform/os/typed-path'
 import { takeTurn } from '../../terminal/cluster-turn'
-import type { Kept } from '../../terminal/kept'
-import { type ActsOptions, createActs, type ToRestore, type Way } from './acts'
+import type { PersistedValue } from '../../terminal/kept'
+import { type ActsOptions, createActs, type ToRestore, type BackupRunOptions } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
@@ -38,9 +38,9 @@ import { decryptInto } from './stick/encrypted-file'
 import { writeToStick } from './stick/write'
 
 /** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
-export interface Backups extends Told<BackupsState>, LostSales, Service<'backups', 'commands' | 'toStick'> {
+export interface Backups extends ObservableState<BackupsState>, LostSales, Service<'backups', 'commands' | 'toStick'> {
   /** The lost sales, shown to every cashier. */
-  readonly missing: Told<MissingSales>
+  readonly missing: ObservableState<MissingSales>
   /** Takes the backups that are due. */
   readonly schedule: BackgroundJob
   /** Recovers lost sales and steps, and finds out why the others cannot come back. */
@@ -65,7 +65,7 @@ export function createBackups(
   options: ActsOptions & {
     /** The backup folder, unless an admin names another. */
     defaultFolder: string
-    backupDrive: Kept<{ folder: string; mountPoint: string } | undefined>
+    backupDrive: PersistedValue<{ folder: string; mountPoint: string } | undefined>
     /** A computer that strangers can carry away keeps no backups unasked. */
     isInFoyer: boolean
     /** Ends this terminal, and starts it again with its nodes. */
@@ -211,7 +211,7 @@ export function createBackups(
   })
 
   /** Runs tasks one at a time, and remembers why the last one failed. */
-  const inTurn = (kind: BackupTask['kind'], by: string, work: (way: Way) => Promise<void>): Promise<void> =>
+  const inTurn = (kind: BackupTask['kind'], by: string, work: (way: BackupRunOptions) => Promise<void>): Promise<void> =>
     queue.execute(async () => {
       const onStep = (step: BackupTask['step'], share?: number) => {
         const percent = share === undefined ? undefined : Math.floor(share * 100) / 100

@@ -3,7 +3,7 @@ import { BackupFailure } from '../../cluster/etcd/backup/failure'
 import { ClusterFailure } from '../../cluster/etcd/model'
 
 /** Lets the work report whether it is waiting for the folder or for the cluster. */
-interface Waiting {
+interface WaitReporter {
   forFolder(): void
   forCluster(): void
 }
@@ -17,7 +17,7 @@ interface Waiting {
 export function whileAnswering<T>(
   folder: string,
   patienceMs: number,
-  work: (waiting: Waiting) => Promise<T>,
+  work: (waiting: WaitReporter) => Promise<T>,
 ): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     let late: NodeJS.Timeout | undefined

@@ -5,14 +5,14 @@ import { keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
 import { editRecord } from '../../terminal/edit-record'
-import { type Parts, readEvent } from './parts'
+import { type CancellationDependencies, readEvent } from './parts'
 
 /* The ticks of the telephone list. A tick counts only for the news that the guest was told. */
 
 const newsOf = ({ cancellation, start }: Event) => (cancellation ? 'cancelled' : start)
 
 export async function markRung(
-  parts: Parts,
+  parts: CancellationDependencies,
   by: Actor,
   { eventId, partyIds, isRung }: Input<'cancelling', 'markRung'>,
 ): Promise<void> {
@@ -26,7 +26,7 @@ export async function markRung(
     }))
 }
 
-export async function rungAt({ connection }: Parts, event: Event): Promise<string[]> {
+export async function rungAt({ connection }: CancellationDependencies, event: Event): Promise<string[]> {
   return (await allUnder(connection, keyspace.rung.prefix(event.eventId))).flatMap(({ value }) => {
     const call = keyspace.rung.decode(value)
     return call.ok && call.value.news === newsOf(event) ? call.value.partyId : []

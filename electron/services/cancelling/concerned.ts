@@ -3,7 +3,7 @@ import {
   calledOffMinor,
   forOldDate,
   isDoubleSaleAt,
-  type Loss,
+  type CancellationLoss,
   lossesAt,
   unplaced,
 } from '#shared/cancelling/called-off'
@@ -21,11 +21,11 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import { keyspace } from '../../data/keyspace'
 import { settingOf } from '../../data/replica'
 import { shopToPay } from '../../terminal/shops'
-import { allOrders, asFirstPaid, manualTicketOrderIds, orderIdsOf, type Party, readOrders } from '../orders'
+import { allOrders, asFirstPaid, manualTicketOrderIds, orderIdsOf, type EventParty, readOrders } from '../orders'
 import { waitingListAt } from '../selling'
 import { rungAt } from './calls'
 import { isToldInTime, nightMs } from './notice'
-import { type Parts, readEvent } from './parts'
+import { type CancellationDependencies, readEvent } from './parts'
 
 /** A search is repeated after this time, because a recovery may have brought orders back. */
 const searchLastsMs = 10 * 60_000
@@ -34,7 +34,7 @@ const searchLastsMs = 10 * 60_000
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
 
 export function createConcerned(
-  parts: Parts,
+  parts: CancellationDependencies,
   mailTimes: MailTimes,
 ): (asked: { eventId: string }) => Promise<Concerned> {
   const { connection, replica, orders, clock } = parts
@@ -72,7 +72,7 @@ export function createConcerned(
     const endedIds = new Set(ended.map(({ order }) => order.orderId))
     // A clash that has got a place in this performance stands on the list with that place.
     const listedIds = new Set(parties.map(({ order }) => order.orderId))
-    const isSeatedHere = ({ order }: Party) =>
+    const isSeatedHere = ({ order }: EventParty) =>
       order.blankOf === eventId &&
       order.lines.length === 0 &&
       order.rebooked?.some(rebooking => listedIds.has(rebooking.orderId))
@@ -107,7 +107,7 @@ export function createConcerned(
 }
 
 /** Those whom a door had let in on the night that was called off. They have heard of it in the venue. */
-async function orderIdsPresent({ connection }: Parts, event: Event): Promise<Set<string>> {
+async function orderIdsPresent({ connection }: CancellationDependencies, event: Event): Promise<Set<string>> {
   const night = event.cancellation ? event.start : event.postponement && event.rescheduled?.from
   if (!night) return new Set()
   const isThatNight = ({ at }: Passage) => Math.abs(Date.parse(at) - Date.parse(night)) < nightMs
@@ -131,7 +131,7 @@ function withMail(
   return { ...row, mail: isToldInTime(event, atMs, nowMs) ? 'in-time' : 'late' }
 }
 
-async function waitingAt({ replica, customers }: Parts, eventId: string): Promise<Concerned['waiting']> {
+async function waitingAt({ replica, customers }: CancellationDependencies, eventId: string): Promise<Concerned['waiting']> {
   const entries = waitingListAt(replica.state, eventId).filter(entry => !entry.orderId)
   const people = await customers.named(entries.map(entry => entry.username))
   return entries.map(({ username, count, phone, turn }) => {
@@ -148,7 +148,7 @@ async function waitingAt({ replica, customers }: Parts, eventId: string): Promis
 
 /** @param endedIds the orders for other dates that have no tickets any more */
 function rowOf(
-  party: Party,
+  party: EventParty,
   event: Event,
   shop: string | undefined,
   endedIds: ReadonlySet<string>,
@@ -163,7 +163,7 @@ function rowOf(
   // Beside money that is due, a row does not count the tickets that were settled before.
   const open = losses.filter(loss => loss.refunds.some(refund => refund.status === 'due'))
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
-  const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
+  const lost = (some: CancellationLoss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
     ...waysOwed(order, isDoubleSale ? order.totalMinor : wouldGetMinor(party), lines).map(
       ({ to, amountMinor, cameBefore }): MoneyPart => ({
@@ -224,17 +224,17 @@ const wasPaidAtWindow = (refund: Refund): boolean =>
   !keyNameOf(refund.by)
 
 /** Whether the guest gave the tickets up, asked for a gift card, or fetched the money. */
-const hasChosen = (loss: Loss | undefined): boolean =>
+const hasChosen = (loss: CancellationLoss | undefined): boolean =>
   loss?.refunds.some(
     refund => (refund.dueBy && refund.method === 'gift') || refund.postponedEventId || wasPaidAtWindow(refund),
   ) ?? false
 
 /** Whoever kept some tickets must be told again of a second postponement, or of a cancellation. */
-const isPostponedOnce = ({ lines }: Party, { cancellation, postponement }: Event): boolean =>
+const isPostponedOnce = ({ lines }: EventParty, { cancellation, postponement }: Event): boolean =>
   !cancellation && lines.every(line => line.eventStart === postponement?.from)
 
 /** What a cancellation would give back now. */
-function wouldGetMinor({ order, lines }: Party): number {
+function wouldGetMinor({ order, lines }: EventParty): number {
   if (lines.length === 0) return 0
   if (order.status === 'sold') return calledOffMinor(order, lines)
   const restMinor = lines.length === order.lines.length ? 0 : withoutLines(order, lines).totalMinor
@@ -252,8 +252,8 @@ function paymentBy(order: Order, method: PaymentMethod) {
 }
 
 function stateOf(
-  { order, lines }: Party,
-  losses: Loss[],
+  { order, lines }: EventParty,
+  losses: CancellationLoss[],
   money: MoneyPart[],
   endedIds: ReadonlySet<string>,
 ): ConcernedParty['state'] {

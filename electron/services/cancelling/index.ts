@@ -1,8 +1,8 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
-import type { Events } from '../events'
-import { onceSwitchedOn, type Settings } from '../settings'
-import type { Parts } from './parts'
+import type { EventService } from '../events'
+import { onceSwitchedOn, type SettingsService } from '../settings'
+import type { CancellationDependencies } from './parts'
 import { shiftDeadlines } from './postponing'
 import { createCancelling } from './service'
 
@@ -13,7 +13,7 @@ export const cancellingCapability = capability({
   alsoIn: ['training'],
   start: (
     terminal: Terminal &
-      Pick<Parts, 'customers' | 'orders' | 'selling'> & { settings: Settings; events: Events },
+      Pick<CancellationDependencies, 'customers' | 'orders' | 'selling'> & { settings: SettingsService; events: EventService },
   ) => {
     terminal.events.onNewStart((by, event, from) =>
       shiftDeadlines(terminal, { name: by.username, ...by, approvedBy: undefined }, event, from),

@@ -1,7 +1,7 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { unmetPrice } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
 import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../data/replica'
 import { choose } from '../selling'
@@ -32,7 +32,7 @@ export function likePlaces(
   inventory: EventInventory,
   lost: readonly TicketLine[],
   nowMs: number,
-): { places: 'same' | 'other'; wanted: Wanted[]; lines: readonly TicketLine[] } | undefined {
+): { places: 'same' | 'other'; wanted: PlaceSelection[]; lines: readonly TicketLine[] } | undefined {
   const lines = lost.map(line => ({ ...line, priceType: likePriceType(inventory, line) }))
   // An imported ticket, or one of an early release, does not name its seat's kind.
   const kindOf = (line: TicketLine) => {
@@ -49,7 +49,7 @@ export function likePlaces(
       (place.kind ?? 'seat') === kindOf(line)
     return isSame && area !== undefined && shownState(area, line.slot) === slotState.free
   }
-  const linesFor = (wanted: Wanted[]) => {
+  const linesFor = (wanted: PlaceSelection[]) => {
     try {
       // Nothing is drawn, so that the guest gets the seats that the cashier has named.
       const chosen = choose(state, wanted, { nowMs, taken: [], already: [], random: () => 0 }).lines
@@ -59,15 +59,15 @@ export function likePlaces(
       throw error
     }
   }
-  const same: Wanted[] = []
-  const other: Wanted[] = []
+  const same: PlaceSelection[] = []
+  const other: PlaceSelection[] = []
   let areFree = true
   for (const type of new Set(lines.map(line => likeType(inventory, line)))) {
     if (!type) return undefined
     const own = lines.filter(line => likeType(inventory, line) === type)
     const of = { eventId: type.eventId, ticketType: type.type }
     if (type.sells.by === 'area') {
-      const any = own.map(({ priceType }): Wanted => ({ pick: 'any', ...of, count: 1, priceType }))
+      const any = own.map(({ priceType }): PlaceSelection => ({ pick: 'any', ...of, count: 1, priceType }))
       same.push(...any)
       other.push(...any)
       continue
@@ -75,7 +75,7 @@ export function likePlaces(
     const accessible = own.filter(line => kindOf(line) === 'wheelchair').length
     areFree &&= own.every(isFree)
     same.push(
-      ...own.map(({ areaId, slot, priceType }): Wanted => ({ pick: 'slot', ...of, areaId, slot, priceType })),
+      ...own.map(({ areaId, slot, priceType }): PlaceSelection => ({ pick: 'slot', ...of, areaId, slot, priceType })),
     )
     other.push({
       pick: 'best',
@@ -111,7 +111,7 @@ const kindsInTurn = (kind: string): number => (kind === 'wheelchair' ? 0 : kind 
 const wantedFor = (
   inventory: EventInventory,
   { eventId, ticketType, priceType, areaId, slot }: TicketLine,
-): Wanted =>
+): PlaceSelection =>
   inventory.ticketTypes.get(ticketType)?.value.sells.by === 'area'
     ? { pick: 'any', eventId, ticketType, priceType, count: 1 }
     : { pick: 'slot', eventId, ticketType, priceType, areaId, slot }

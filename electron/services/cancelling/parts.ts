@@ -4,10 +4,10 @@ import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Customers } from '../customers'
 import type { Orders } from '../orders'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 
-export type Parts = TerminalParts & { customers: Customers; orders: Orders; selling: Selling }
+export type CancellationDependencies = TerminalParts & { customers: Customers; orders: Orders; selling: SellingService }
 
 /** The event as the cluster has it now. @throws Refusal `NOT_FOUND` */
-export const readEvent = async ({ connection }: Parts, eventId: string): Promise<Event> =>
+export const readEvent = async ({ connection }: CancellationDependencies, eventId: string): Promise<Event> =>
   keyspace.event.read(found(await connection.get(keyspace.event.key(eventId)), 'event', eventId))

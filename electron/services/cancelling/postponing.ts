@@ -10,12 +10,12 @@ import { caughtUp } from '../../terminal/caught-up'
 import { movingWith, openEvents, postponeEvent } from '../events'
 import { heldPlaces } from '../house-seats'
 import { type Approved, waitingListAt } from '../selling'
-import { type Parts, readEvent } from './parts'
+import { type CancellationDependencies, readEvent } from './parts'
 
 /** A reservation or a hold that ends within this time before the start was meant to last until the night. */
 const onTheNightMs = 86_400_000
 
-export async function checkDate(parts: Parts, { eventId, start }: Input<'cancelling', 'checkDate'>) {
+export async function checkDate(parts: CancellationDependencies, { eventId, start }: Input<'cancelling', 'checkDate'>) {
   const { state } = parts.replica
   const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   const event = await readEvent(parts, eventId)
@@ -40,7 +40,7 @@ export async function checkDate(parts: Parts, { eventId, start }: Input<'cancell
 
 /** Postpones the event, and then the reservations and holds that would end on its old date. Asked again, it does what is left. */
 export async function postpone(
-  parts: Parts,
+  parts: CancellationDependencies,
   by: Approved,
   step: Input<'cancelling', 'postpone'>,
 ): Promise<Event> {
@@ -50,7 +50,7 @@ export async function postpone(
 }
 
 /** Gives the reservations and holds that were to last until the start `from` as long before the event's new start, once. */
-export async function shiftDeadlines(parts: Parts, by: Approved, event: Event, from: string): Promise<void> {
+export async function shiftDeadlines(parts: CancellationDependencies, by: Approved, event: Event, from: string): Promise<void> {
   const { orders, selling, replica, log } = parts
   const { time } = movingWith(from, event.start, venueOf(replica.state)?.timeZone)
   const isOnTheNight = (until: string) => Date.parse(until) >= Date.parse(from) - onTheNightMs

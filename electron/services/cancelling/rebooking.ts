@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { language } from '#shared/base/language'
-import { type Loss, lossesAt, unplaced } from '#shared/cancelling/called-off'
+import { type CancellationLoss, lossesAt, unplaced } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { amountOf } from '#shared/drawers/figures'
@@ -12,13 +12,13 @@ import { found } from '../../terminal/edit-record'
 import { otherDatesOf, readOrder, readOrders } from '../orders'
 import { type Approved, giftsSpent, placeOf } from '../selling'
 import { likePlaces, likePriceType, likeType } from './like-places'
-import { type Parts, readEvent } from './parts'
+import { type CancellationDependencies, readEvent } from './parts'
 
-type Asked = Input<'cancelling', 'otherDates'>
+type OtherDatesInput = Input<'cancelling', 'otherDates'>
 
 const reason = 'Instead of a performance that was called off'
 
-async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
+async function readLoss(parts: CancellationDependencies, { eventId, orderId, lostIn }: OtherDatesInput) {
   const [event, order] = await Promise.all([readEvent(parts, eventId), readOrder(parts.connection, orderId)])
   const loss = found(
     lossesAt(order, event).find(loss => loss.operationId === lostIn),
@@ -28,7 +28,7 @@ async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
   return { event, order, loss }
 }
 
-export async function otherDates(parts: Parts, asked: Asked) {
+export async function otherDates(parts: CancellationDependencies, asked: OtherDatesInput) {
   const { event, order, loss } = await readLoss(parts, asked)
   const dates = otherDatesOf(parts, event, order).map(({ inventory, event: { eventId, start } }) => {
     const like = likePlaces(parts.replica.state, inventory, loss.lines, parts.clock.now())
@@ -48,7 +48,7 @@ export async function otherDates(parts: Parts, asked: Asked) {
  * @returns the new order
  */
 export async function rebook(
-  parts: Parts,
+  parts: CancellationDependencies,
   cashier: Approved,
   step: Input<'cancelling', 'rebook'>,
 ): Promise<Order> {
@@ -119,13 +119,13 @@ export async function rebook(
 }
 
 /** The order of an earlier try. If there is none, its tombstone makes sure that there never will be. */
-async function madeOrGivenUp({ connection, selling }: Parts, orderId: string): Promise<Order | undefined> {
+async function madeOrGivenUp({ connection, selling }: CancellationDependencies, orderId: string): Promise<Order | undefined> {
   const [made] = await readOrders(connection, [orderId])
   return (made ?? (await selling.settle(orderId)))?.order
 }
 
 /** The new tickets that cost more than their old ones did, by what was paid. */
-function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], order: Order, loss: Loss) {
+function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], order: Order, loss: CancellationLoss) {
   const left = [...loss.lines]
   const byPaid = new Map<number, TicketLine[]>()
   for (const line of held) {

@@ -5,7 +5,7 @@ import { readOrders } from '../orders'
 import type { Approved } from '../selling'
 import { markRung } from './calls'
 import { createConcerned, type MailTimes } from './concerned'
-import { type Parts, readEvent } from './parts'
+import { type CancellationDependencies, readEvent } from './parts'
 import { checkDate, postpone } from './postponing'
 import { otherDates, rebook } from './rebooking'
 
@@ -18,7 +18,7 @@ export interface Cancelling extends Service<'cancelling', ProcedureName<'cancell
   onRebooked(listener: AfterRebooking): void
 }
 
-export function createCancelling(parts: Parts): Cancelling {
+export function createCancelling(parts: CancellationDependencies): Cancelling {
   let mailTimes: MailTimes = async () => new Map()
   const afterRebooking: AfterRebooking[] = []
   const { connection, selling } = parts

@@ -4,7 +4,7 @@ import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { cardDayKey, keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { withSignOf } from './day'
-import type { Entry } from './journal'
+import type { CardJournalEntry } from './journal'
 
 const againMs = 2_000
 
@@ -14,7 +14,7 @@ const againMs = 2_000
  */
 export async function recordDays(
   { auditLog, terminalId }: Uses<'auditLog' | 'terminalId'>,
-  entries: readonly Entry[],
+  entries: readonly CardJournalEntry[],
   signal: AbortSignal,
 ): Promise<void> {
   for (const entry of entries) {
@@ -35,7 +35,7 @@ export async function recordDays(
   }
 }
 
-function cardDayOf({ closes, outcome, task, at }: Entry, terminalId: string): CardDay | undefined {
+function cardDayOf({ closes, outcome, task, at }: CardJournalEntry, terminalId: string): CardDay | undefined {
   const done = closes && outcome && withSignOf(closes.tillMinor, outcome)
   if (!closes || done?.is !== 'done') return undefined
   const { totals, deviceId = '' } = done

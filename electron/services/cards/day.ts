@@ -1,21 +1,21 @@
 import type { CardOutcome } from '#shared/cards/card-terminal'
-import { type Entry, isDone } from './journal'
+import { type CardJournalEntry, isDone } from './journal'
 
 /** The tasks that the terminal has done since its last end of day. */
-function openDay(entries: readonly Entry[]): Entry[] {
+function openDay(entries: readonly CardJournalEntry[]): CardJournalEntry[] {
   const done = entries.filter(isDone)
   return done.slice(done.findLastIndex(({ task }) => task.does === 'close-day') + 1)
 }
 
 /** What the till has had the terminal take since its last end of day, less what it has had it give back. */
-export const openDayMinor = (entries: readonly Entry[]): number =>
+export const openDayMinor = (entries: readonly CardJournalEntry[]): number =>
   openDay(entries).reduce((sum, { task }) => sum + (task.does === 'charge' ? 1 : -1) * task.amountMinor, 0)
 
 /** When the terminal last moved money, if it has since its last end of day. */
-export const lastMovedAt = (entries: readonly Entry[]): number | undefined => openDay(entries).at(-1)?.at
+export const lastMovedAt = (entries: readonly CardJournalEntry[]): number | undefined => openDay(entries).at(-1)?.at
 
 /** The reference of a charge that a reversal can undo: one of the same order and amount, and of the open day. */
-export function reversible(entries: readonly Entry[], { order, task: back }: Entry): string | undefined {
+export function reversible(entries: readonly CardJournalEntry[], { order, task: back }: CardJournalEntry): string | undefined {
   const day = openDay(entries).filter(entry => entry.order?.orderId === order?.orderId)
   return day
     .flatMap(({ task, outcome }) =>
@@ -27,7 +27,7 @@ export function reversible(entries: readonly Entry[], { order, task: back }: Ent
 }
 
 /** The last four digits of the card that money goes back to, if the order's charges leave no doubt. */
-export function cardOf(entries: readonly Entry[], back: Entry): string | undefined {
+export function cardOf(entries: readonly CardJournalEntry[], back: CardJournalEntry): string | undefined {
   const reference = back.task.reverses ?? reversible(entries, back)
   const cards = entries.flatMap(({ task, order, outcome }) => {
     const isOwn = task.does === 'charge' && order?.orderId === back.order?.orderId && outcome?.is === 'done'

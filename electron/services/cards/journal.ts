@@ -4,17 +4,17 @@ import { Refusal } from '#shared/contract/refusals'
 import { linesOf, openJournalFile } from '../../platform/files/journal-file'
 import { writeWhole } from '../../platform/files/write-whole'
 import type { Log } from '../../platform/logging/log'
-import type { Mark, Task } from './driver'
+import type { CardTraceMark, Task } from './driver'
 
 /** What the till knows of one task of its card terminal. */
-export interface Entry {
+export interface CardJournalEntry {
   taskId: string
   task: Task
   order?: { orderId: string; number: string }
   /** Epoch milliseconds of the last change. */
   at: number
   /** Set from just before the task is sent until the terminal has said what it did. */
-  sentAfter?: Mark | undefined
+  sentAfter?: CardTraceMark | undefined
   /** How the last try ended. */
   outcome?: CardOutcome | undefined
   /** For money back: the cashier says that it has reached the card without the till. */
@@ -25,16 +25,16 @@ export interface Entry {
 
 /** The tasks of a till's card terminal. Each line of the file is a whole entry, and replaces those before it. */
 export interface CardJournal {
-  get(taskId: string): Entry | undefined
+  get(taskId: string): CardJournalEntry | undefined
   /** The one that changed last is the last. */
-  all(): Entry[]
+  all(): CardJournalEntry[]
   /** `get` has the entry at once, and the disk when this resolves. @throws Refusal `DISK_FAILED` */
-  put(entry: Omit<Entry, 'at'>): Promise<void>
+  put(entry: Omit<CardJournalEntry, 'at'>): Promise<void>
   close(): Promise<void>
 }
 
-export const isDone = (entry: Entry | undefined): boolean => entry?.outcome?.is === 'done'
-export const isOwed = (entry: Entry): boolean =>
+export const isDone = (entry: CardJournalEntry | undefined): boolean => entry?.outcome?.is === 'done'
+export const isOwed = (entry: CardJournalEntry): boolean =>
   entry.task.does === 'give-back' && !isDone(entry) && !entry.isByHand
 
 /** For so long the journal remembers a task that is settled. */
@@ -42,18 +42,18 @@ export const keptMs = 90 * 24 * 60 * 60_000
 
 /** Opens the journal, and drops the settled entries that are older than ninety days. */
 export async function openCardJournal(path: string, log: Log, now: () => number): Promise<CardJournal> {
-  const entries = new Map<string, Entry>()
-  const take = (entry: Entry) => {
+  const entries = new Map<string, CardJournalEntry>()
+  const take = (entry: CardJournalEntry) => {
     entries.delete(entry.taskId)
     entries.set(entry.taskId, entry)
   }
-  for await (const entry of linesOf<Entry>(path, log)) take(entry)
+  for await (const entry of linesOf<CardJournalEntry>(path, log)) take(entry)
   if (existsSync(path)) {
     for (const entry of entries.values())
       if (entry.at < now() - keptMs && !entry.sentAfter && !isOwed(entry)) entries.delete(entry.taskId)
     await writeWhole(path, [...entries.values()].map(entry => `${JSON.stringify(entry)}\n`).join(''))
   }
-  const file = await openJournalFile<Entry>(path)
+  const file = await openJournalFile<CardJournalEntry>(path)
   return {
     get: taskId => entries.get(taskId),
     all: () => [...entries.values()],

@@ -2,15 +2,15 @@ import type { CardDesk, OwedToCard } from '#shared/cards/contract'
 import { isAction } from '#shared/contract/actions'
 import type { Order, Payment } from '#shared/orders/order'
 import { cardOf } from './day'
-import { type Entry, isDone, isOwed } from './journal'
+import { type CardJournalEntry, isDone, isOwed } from './journal'
 
 /** An amount that goes back to a card. */
-export interface MoneyBack {
+export interface CardRefundTask {
   taskId: string
   amountMinor: number
 }
 
-export const backOfPayment = ({ paymentId, amountMinor }: Payment): MoneyBack => ({
+export const backOfPayment = ({ paymentId, amountMinor }: Payment): CardRefundTask => ({
   taskId: `${paymentId}.back`,
   amountMinor,
 })
@@ -19,7 +19,7 @@ export const backOfPayment = ({ paymentId, amountMinor }: Payment): MoneyBack =>
  * What the step `operationId` has booked as given back to cards. A refund with a reference is left out: the cashier has
  * copied that from a terminal's receipt, so the card has the money.
  */
-export function moneyBackOf(order: Order, operationId: string): MoneyBack[] {
+export function moneyBackOf(order: Order, operationId: string): CardRefundTask[] {
   const paysBack = order.steps?.filter(({ action }) => isAction(action, 'paid-back')) ?? []
   const own = paysBack.find(step => step.operationId === operationId)
   const refunds = order.refunds.filter(
@@ -45,14 +45,14 @@ export const paysBack = ({ steps = [] }: Order, operationId: string): boolean =>
 const recentMs = 5 * 60_000
 
 /** What cards are still to get, and what one has just got. */
-export function moneyBackIn(entries: readonly Entry[], nowMs: number): Pick<CardDesk, 'owed' | 'given'> {
+export function moneyBackIn(entries: readonly CardJournalEntry[], nowMs: number): Pick<CardDesk, 'owed' | 'given'> {
   const last = entries.at(-1)
   const isGiven = last?.task.does === 'give-back' && isDone(last) && last.at > nowMs - recentMs
   const owed = entries.filter(isOwed).map(entry => ({ ...owedOf(entry), cardLastFour: cardOf(entries, entry) }))
   return { owed, ...(isGiven && { given: owedOf(last) }) }
 }
 
-function owedOf({ taskId, task, order, outcome, sentAfter }: Entry): OwedToCard {
+function owedOf({ taskId, task, order, outcome, sentAfter }: CardJournalEntry): OwedToCard {
   const { amountMinor, currency } = task
   return {
     taskId,

@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import type { Uses } from '../../terminal/uses'
 import { type CardJournal, isDone } from './journal'
 import { recordsWithThisDevice, stepsIn } from './last-steps'
-import { backOfPayment, type MoneyBack, moneyBackOf } from './money-back'
+import { backOfPayment, type CardRefundTask, moneyBackOf } from './money-back'
 
 interface OwingOptions extends Uses<'auditLog' | 'connection' | 'terminalId' | 'clock'> {
   journal: CardJournal
@@ -14,7 +14,7 @@ export function createOwing(options: OwingOptions) {
   const { journal, onChange } = options
 
   /** @returns the ids of the tasks that the journal did not have yet */
-  async function owe({ orderId, number, currency }: Order, all: MoneyBack[]): Promise<string[]> {
+  async function owe({ orderId, number, currency }: Order, all: CardRefundTask[]): Promise<string[]> {
     const unnoted = all.filter(({ taskId }) => !journal.get(taskId))
     const order = { orderId, number }
     await Promise.all(

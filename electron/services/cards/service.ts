@@ -18,7 +18,7 @@ import { readOrder } from '../orders'
 import type { DoneStep } from '../selling'
 import { recordDays } from './closed-days'
 import { lastMovedAt, openDayMinor, reversible, withSignOf } from './day'
-import { type Entry, isOwed, openCardJournal } from './journal'
+import { type CardJournalEntry, isOwed, openCardJournal } from './journal'
 import { recordsWithThisDevice, unconfirmedIn } from './last-steps'
 import { moneyBackIn, paysBack } from './money-back'
 import { createOwing } from './owing'
@@ -74,7 +74,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
       { 'event.action': 'card-terminal-failed', err },
       'could not record a card terminal’s transaction or pending refund',
     )
-  const record = (entries: Entry[]) =>
+  const record = (entries: CardJournalEntry[]) =>
     void recordDays(options, entries, closing.signal).catch(error => closing.signal.aborted || failed(error))
 
   const owing = createOwing({ ...options, journal, onChange })

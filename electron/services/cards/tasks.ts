@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CardOutcome, CardStatus } from '#shared/cards/card-terminal'
 import type { CardDesk } from '#shared/cards/contract'
-import type { Driver, Listener } from './driver'
-import type { CardJournal, Entry } from './journal'
+import type { Driver, CardListener } from './driver'
+import type { CardJournal, CardJournalEntry } from './journal'
 
 export interface TasksOptions {
   journal: CardJournal
@@ -14,12 +14,12 @@ export interface TasksOptions {
   onReceipt(lines: string[]): void
   onChange(): void
   /** The terminal has done this task. */
-  onDone(entry: Entry): void
+  onDone(entry: CardJournalEntry): void
 }
 
-type Wanted = Omit<Entry, 'at'>
+type CardTaskRequest = Omit<CardJournalEntry, 'at'>
 
-interface Running {
+interface RunningCardTask {
   taskId: string
   status: CardStatus
   abort: AbortController
@@ -34,13 +34,13 @@ const unknown = { is: 'unknown' } as const
  */
 export function createTasks(options: TasksOptions) {
   const { journal, driver, pausesMs, closing, onReceipt, onChange, onDone } = options
-  let running: Running | undefined
+  let running: RunningCardTask | undefined
 
   const show = (status: CardStatus) => {
     if (running) running.status = status
     onChange()
   }
-  const listener: Listener = { status: show, receipt: onReceipt }
+  const listener: CardListener = { status: show, receipt: onReceipt }
 
   function alone(taskId: string, work: (abort: AbortSignal) => Promise<CardOutcome>): Promise<CardOutcome> {
     const abort = new AbortController()
@@ -53,7 +53,7 @@ export function createTasks(options: TasksOptions) {
     return outcome
   }
 
-  async function ended(entry: Wanted, outcome: CardOutcome): Promise<CardOutcome> {
+  async function ended(entry: CardTaskRequest, outcome: CardOutcome): Promise<CardOutcome> {
     // If the disk fails now, the page still learns the outcome, and the next start asks the terminal again.
     await journal.put({ ...entry, sentAfter: undefined, outcome }).catch(() => {})
     const stored = journal.get(entry.taskId)
@@ -79,7 +79,7 @@ export function createTasks(options: TasksOptions) {
 
   const known = (taskId: string): CardOutcome => journal.get(taskId)?.outcome ?? unknown
 
-  async function carryOut(taskId: string, wanted: () => Promise<Wanted>, abort: AbortSignal) {
+  async function carryOut(taskId: string, wanted: () => Promise<CardTaskRequest>, abort: AbortSignal) {
     const wasOpen = journal.get(taskId)?.sentAfter !== undefined
     const isFree = await findOut([])
     const before = known(taskId)
@@ -88,7 +88,7 @@ export function createTasks(options: TasksOptions) {
     const terminal = driver()
     if (!terminal) return ended(entry, { is: 'not-done', why: 'not-set-up' })
     if (!isFree) return ended(entry, await whyNot(terminal, entry))
-    const beginning = (sentAfter: Entry['sentAfter']) =>
+    const beginning = (sentAfter: CardJournalEntry['sentAfter']) =>
       journal.put({ ...entry, sentAfter, outcome: undefined })
     show('connecting')
     const answer = await terminal.carryOut(entry.task, { ...listener, abort, beginning })
@@ -100,7 +100,7 @@ export function createTasks(options: TasksOptions) {
   return {
     running: (): CardDesk['running'] => running && { taskId: running.taskId, status: running.status },
     /** Carries a task out, unless it is running or done. @param wanted is called only if the task is to be sent */
-    async run(taskId: string, wanted: () => Promise<Wanted>): Promise<CardOutcome> {
+    async run(taskId: string, wanted: () => Promise<CardTaskRequest>): Promise<CardOutcome> {
       if (running?.taskId === taskId) return running.outcome
       const entry = journal.get(taskId)
       if (entry?.outcome?.is === 'done') return entry.outcome
@@ -124,7 +124,7 @@ export function createTasks(options: TasksOptions) {
 }
 
 /** Why a terminal that does not tell of its last task cannot take a new one. */
-async function whyNot(terminal: Driver, { task }: Wanted): Promise<CardOutcome> {
+async function whyNot(terminal: Driver, { task }: CardTaskRequest): Promise<CardOutcome> {
   const answer = await terminal.signOn(task.currency)
   return answer.is === 'ready' ? { is: 'not-done', why: 'busy' } : answer
 }

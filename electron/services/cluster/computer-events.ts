@@ -1,20 +1,20 @@
 import type { Topology, VenueComputer } from '#shared/computers/topology'
 import type { Happened } from './diary'
 
-type Trouble = 'node-silent' | 'drill' | 'node-failed'
+type ComputerProblem = 'node-silent' | 'drill' | 'node-failed'
 
-interface Known {
+interface KnownComputer {
   name: string
   role: ReturnType<typeof roleIn>
   /** `since` is unknown for a trouble that began before the first look. */
-  trouble?: { is: Trouble; since?: number } | undefined
+  trouble?: { is: ComputerProblem; since?: number } | undefined
 }
 
 function roleIn({ way }: Topology, { role }: VenueComputer) {
   return role === 'voter' && way !== 'three' ? 'now-main' : (`now-${role}` as const)
 }
 
-function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): Trouble | undefined {
+function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): ComputerProblem | undefined {
   // A mere till is switched off and on as people please.
   if (!isOn) return keepsData ? 'node-silent' : undefined
   if (isInDrill) return 'drill'
@@ -23,7 +23,7 @@ function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): Trouble
 
 /** Writes down what changed from one look at the venue's computers to the next. */
 export class ComputerChanges {
-  #known = new Map<string, Known>()
+  #known = new Map<string, KnownComputer>()
 
   /** @param now milliseconds on a monotonic clock */
   since(topology: Topology, now: number): Happened[] {
@@ -45,7 +45,7 @@ export class ComputerChanges {
   *#changesOf(topology: Topology, computer: VenueComputer, now: number): Generator<Happened> {
     const { id, name: node, isOn } = computer
     if (!this.#known.has(id)) yield { is: 'computer-joined', node }
-    const known: Known = { role: 'now-till', ...this.#known.get(id), name: node }
+    const known: KnownComputer = { role: 'now-till', ...this.#known.get(id), name: node }
     this.#known.set(id, known)
 
     const [was, is] = [known.trouble, troubleOf(computer)]

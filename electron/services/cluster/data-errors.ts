@@ -3,7 +3,7 @@ import type { BackupsState } from '#shared/backups/contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
 
-type Check = NonNullable<ClusterHealth['dataErrors']>
+type DataErrorCheck = NonNullable<ClusterHealth['dataErrors']>
 
 /** What the latest check has found, unless another till's good backup or a restore came after it. */
 export function dataErrorsIn(
@@ -14,10 +14,10 @@ export function dataErrorsIn(
     lastVerified,
     restored,
   }: Pick<BackupsState, 'backups' | 'ownerId' | 'lastVerified' | 'restored'>,
-): Check | undefined {
+): DataErrorCheck | undefined {
   const checks = backups
     .filter(backup => !isOfAnotherVenue(backup, ownerId))
-    .flatMap(({ takenAt: at, found }): Check[] =>
+    .flatMap(({ takenAt: at, found }): DataErrorCheck[] =>
       found ? [{ by: 'backup', at, count: found.violations }] : [],
     )
   if (integrityCheck)

@@ -1,7 +1,7 @@
 import type { ClusterEvent } from '#shared/cluster/contract'
 import { type Clock, instantOf } from '../../platform/clock'
 import type { Log } from '../../platform/logging/log'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 
 /** The diary as it is stored for the next start. */
 export interface DiaryRecord {
@@ -15,7 +15,7 @@ export interface DiaryRecord {
 }
 
 export interface DiaryOptions {
-  diary: Kept<DiaryRecord>
+  diary: PersistedValue<DiaryRecord>
   clock: Clock
   log: Log
 }

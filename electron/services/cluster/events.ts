@@ -1,9 +1,9 @@
-import type { ClusterNode, Finding } from '#shared/cluster/contract'
+import type { ClusterNode, ClusterFinding } from '#shared/cluster/contract'
 import type { Quorum } from '../../cluster/etcd/health'
 import type { Happened } from './diary'
 
 /** How the cluster was at one look. */
-export interface Picture {
+export interface ClusterSnapshot {
   quorum: Quorum
   nodes: readonly ClusterNode[]
   /** The terminal that ran the nodes, if it was closed. */
@@ -27,19 +27,19 @@ const eachOnce = (nodes: readonly ClusterNode[]) =>
 const saysFull = ({ findings }: ClusterNode) => findings.some(({ is }) => is === 'full')
 
 /** The other findings are about the whole cluster, though every node reports them. */
-const isOwn = ({ is }: Finding) => is !== 'full' && is !== 'restless'
+const isOwn = ({ is }: ClusterFinding) => is !== 'full' && is !== 'restless'
 
-const monkeyIn = ({ nodes }: Picture): Happened[] =>
+const monkeyIn = ({ nodes }: ClusterSnapshot): Happened[] =>
   nodes.flatMap(({ name: node, findings }) =>
     findings.filter(({ is }) => is === 'restless').map(finding => ({ is: 'found', node, finding })),
   )
 
 /** Writes down what changed from one look at the cluster to the next. */
 export class Changes {
-  #before: Picture | undefined
+  #before: ClusterSnapshot | undefined
   #leader: string | undefined
   /** What was wrong with each node when it last answered. */
-  #findings = new Map<string, readonly Finding[]>()
+  #findings = new Map<string, readonly ClusterFinding[]>()
   /** When each condition began, in milliseconds on a monotonic clock. */
   #since = new Map<string, number>()
   /** The nodes that are silent on purpose. */
@@ -47,7 +47,7 @@ export class Changes {
   #isFull = false
 
   /** @param now milliseconds on the same monotonic clock */
-  since(seen: Picture, now: number): Happened[] {
+  since(seen: ClusterSnapshot, now: number): Happened[] {
     const picture = { ...seen, nodes: eachOnce(seen.nodes) }
     const { pausing } = picture
     const before = this.#before
@@ -86,7 +86,7 @@ export class Changes {
     return happened
   }
 
-  #quorum(before: Picture, after: Picture, now: number): Happened[] {
+  #quorum(before: ClusterSnapshot, after: ClusterSnapshot, now: number): Happened[] {
     const [was, is] = [before.quorum === 'lost', after.quorum === 'lost']
     // On a full store selling has stopped already, and the nodes' return does not resume it.
     if (was === is || (this.#isFull && !this.#since.has('quorum'))) return []
@@ -96,8 +96,8 @@ export class Changes {
   }
 
   #recovery(
-    { isRecovering: was = false }: Picture,
-    { isRecovering: is = false }: Picture,
+    { isRecovering: was = false }: ClusterSnapshot,
+    { isRecovering: is = false }: ClusterSnapshot,
     now: number,
   ): Happened[] {
     if (was === is) return []

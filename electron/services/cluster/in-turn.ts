@@ -1,4 +1,4 @@
-import type { Node } from '../../cluster/etcd/health'
+import type { MonitoredNode } from '../../cluster/etcd/health'
 import { mayFail } from '../../cluster/etcd/health/may-fail'
 import { answers, leads, untilAnswers } from './seen-nodes'
 import type { WorkOptions } from './work'
@@ -10,7 +10,7 @@ export function nodesInTurn({ connection, health }: WorkOptions) {
   const inTurn = health.nodes.filter(answers).sort((a, b) => Number(leads(a)) - Number(leads(b)))
 
   /** Resolves when the others can do without the node. A leader hands over first. */
-  async function relieve(node: Node, isLeader = leads(node)): Promise<void> {
+  async function relieve(node: MonitoredNode, isLeader = leads(node)): Promise<void> {
     // The previous node may still be busy, or another node may have died.
     for (const { name } of inTurn) await untilAnswers(health, name)
     const heir = inTurn.find(other => other !== node && other.votes)?.memberId

@@ -10,7 +10,7 @@ import { dataErrorsIn } from './data-errors'
 import { createIntegrityCheck } from './integrity-check'
 import { keepWhole } from './keep-whole'
 import { queryKeyspace } from './query-keyspace'
-import { type Checked, checkReadiness } from './readiness/all-checks'
+import { type ReadinessDependencies, checkReadiness } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
 import { resumeWithRoom } from './room'
 import { createClusterPanel } from './service'
@@ -19,7 +19,7 @@ import { keepShelf } from './shelving'
 export { longestPause } from './longest-pause'
 
 export const clusterCapability = capability({
-  start(terminal: Terminal & Checked & { computer: Computer; backups: Backups; recovery: Recovery }) {
+  start(terminal: Terminal & ReadinessDependencies & { computer: Computer; backups: Backups; recovery: Recovery }) {
     const { connection, replica, ownDir, running, backups, log } = terminal
     const { dataDir, home, health, status } = terminal.computer
     const kept = keptIn(ownDir)

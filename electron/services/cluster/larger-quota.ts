@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { coded, MessageError } from '#shared/languages/coded'
-import type { Node } from '../../cluster/etcd/health'
+import type { MonitoredNode } from '../../cluster/etcd/health'
 import { readMeasurements } from '../../cluster/etcd/health/measurements'
 import { hasOutgrown, indexingMs } from '../../cluster/etcd/local/database-size'
 import type { Connection } from '../../cluster/etcd/model'
 import { nodesInTurn } from './in-turn'
 import { untilAnswers } from './seen-nodes'
-import type { Work, WorkOptions } from './work'
+import type { ClusterTaskRunner, WorkOptions } from './work'
 
 const restartsWithinMs = 60_000
 
@@ -23,10 +23,10 @@ export class NotRaised extends MessageError {}
  * Restarts, one at a time, the nodes whose data takes more than half their quota: a node starts with a quota that fits its
  * data. Nodes that others run are left alone.
  */
-export function enlargeQuota(options: WorkOptions): Work {
+export function enlargeQuota(options: WorkOptions): ClusterTaskRunner {
   const { connection, health, home } = options
 
-  function restarterOf({ name }: Node): (() => Promise<void>) | undefined {
+  function restarterOf({ name }: MonitoredNode): (() => Promise<void>) | undefined {
     const { nodes, nodeAgent } = home
     if (nodes)
       return () => {

@@ -3,7 +3,7 @@ import { compareVersions } from '../../cluster/etcd/local/obtain/versions'
 import { admitMember, dismissMember, removeLearners } from '../../cluster/etcd/members'
 import { expectOthers, nodeNamed } from './seen-nodes'
 import { startCommand } from './start-command'
-import type { TaskOf, Work, WorkOptions } from './work'
+import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
 
 /** Somebody has to walk to that computer. */
 const startedWithinMs = 30 * 60_000
@@ -15,7 +15,7 @@ const startedWithinMs = 30 * 60_000
 export async function addMember(
   { peerUrl }: TaskOf<'add-member'>,
   { connection: { care }, health }: WorkOptions,
-): Promise<Work> {
+): Promise<ClusterTaskRunner> {
   const isThere = (url: string) => new URL(url).origin === new URL(peerUrl).origin
   const members = await care.members({ agreed: true })
   const known = members.find(({ learner, peerUrls }) => !learner && peerUrls.some(isThere))
@@ -39,7 +39,7 @@ export async function addMember(
 export function removeMember(
   { node }: TaskOf<'remove-member'>,
   { connection: { care }, health }: WorkOptions,
-): Work {
+): ClusterTaskRunner {
   const { name, memberId } = nodeNamed(health, node)
   expectOthers(health, node, 'no-more')
   return async step => {

@@ -4,7 +4,7 @@ import type { HealthWatch } from '../../cluster/etcd/health'
 import { dismissNode, joinNode, type LocalCluster, resizeCluster } from '../../cluster/etcd/local'
 import { longestPause } from './longest-pause'
 import { answers, expectOthers, nodeNamed, untilAnswers } from './seen-nodes'
-import type { TaskOf, Work, WorkOptions } from './work'
+import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
 
 /** How often a drill checks whether the stopped node is needed. */
 const lookEveryMs = 100
@@ -15,7 +15,7 @@ type WithOwnNodes = TaskOf<'stop' | 'start' | 'drill' | 'replace' | 'resize'>
  * The tasks for nodes that this application runs.
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
-export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
+export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): ClusterTaskRunner {
   const { connection, health, drillMs = 10_000 } = options
   const local = options.home.nodes
   const { care } = connection

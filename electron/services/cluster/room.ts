@@ -1,5 +1,5 @@
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
-import type { HealthWatch, Node } from '../../cluster/etcd/health'
+import type { HealthWatch, MonitoredNode } from '../../cluster/etcd/health'
 import type { Connection } from '../../cluster/etcd/model'
 import type { Uses } from '../../terminal/uses'
 import { quotaAt } from './larger-quota'
@@ -28,7 +28,7 @@ export const hasRoom = ({
 }: Awaited<ReturnType<typeof spaceNow>>): boolean | undefined =>
   quotaBytes === undefined ? undefined : quotaBytes - fileBytes >= leastRoomBytes
 
-export const saysFull = (nodes: readonly Node[]): boolean =>
+export const saysFull = (nodes: readonly MonitoredNode[]): boolean =>
   nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
 
 /** Lets a full cluster write again if it has room: etcd's alarm outlasts a start with a larger quota. @returns whether it has */

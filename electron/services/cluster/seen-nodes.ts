@@ -2,16 +2,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { quorumOf } from '#shared/cluster/quorum'
 import { Refusal } from '#shared/contract/refusals'
 import { coded, MessageError } from '#shared/languages/coded'
-import type { HealthWatch, Node } from '../../cluster/etcd/health'
+import type { HealthWatch, MonitoredNode } from '../../cluster/etcd/health'
 import { indexingMs } from '../../cluster/etcd/local/database-size'
 
 const answersWithinMs = 30_000
 
-export const answers = ({ status }: Node): boolean => status?.answers === true
-export const leads = ({ status }: Node): boolean => status?.answers === true && status.leader === true
+export const answers = ({ status }: MonitoredNode): boolean => status?.answers === true
+export const leads = ({ status }: MonitoredNode): boolean => status?.answers === true && status.leader === true
 
 /** @throws Refusal `NOT_FOUND` */
-export function nodeNamed(health: HealthWatch, name: string): Node {
+export function nodeNamed(health: HealthWatch, name: string): MonitoredNode {
   const node = health.nodes.find(each => each.name === name)
   if (!node) throw new Refusal('NOT_FOUND', { what: 'node', id: name })
   return node

@@ -2,24 +2,24 @@ import type { BackupTask } from '#shared/backups/contract'
 import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/contract'
 import { isMakingRoom, pausingIn } from '#shared/cluster/space-left'
 import type { Service } from '#shared/contract/service'
-import type { Node } from '../../cluster/etcd/health'
+import type { MonitoredNode } from '../../cluster/etcd/health'
 import { mayFail } from '../../cluster/etcd/health/may-fail'
-import { type Told, toldState } from '../../data/replica'
+import { type ObservableState, toldState } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { statesOf } from '../../terminal/states'
 import { addsToComputers, ComputerChanges } from './computer-events'
 import { Diary, type DiaryOptions, type Happened } from './diary'
-import { Changes, type Picture } from './events'
+import { Changes, type ClusterSnapshot } from './events'
 import { History } from './history'
 import { type SpaceOptions, watchSpace } from './space'
-import { createTasks, type TaskOptions, type Tasks } from './tasks'
+import { createTasks, type TaskOptions, type ClusterTasks } from './tasks'
 
 /** The cluster as an admin sees it: what it means for selling, and how its nodes are. */
-export interface ClusterPanel extends Told<ClusterHealth>, Service<'cluster', 'history'> {
+export interface ClusterPanel extends ObservableState<ClusterHealth>, Service<'cluster', 'history'> {
   /** @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS` */
-  begin: Tasks['begin']
-  callOff: Tasks['callOff']
-  clearLeftovers: Tasks['clearLeftovers']
+  begin: ClusterTasks['begin']
+  callOff: ClusterTasks['callOff']
+  clearLeftovers: ClusterTasks['clearLeftovers']
   /** Polls the nodes every second until the returned function is called. */
   lookClosely(): () => void
   close(): Promise<void>
@@ -39,7 +39,7 @@ export interface ClusterPanelOptions
   /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
   /** Whether selling waits for the changes that the cluster has forgotten. */
-  recovering?: Told<boolean>
+  recovering?: ObservableState<boolean>
   /** The venue's last restore or take-over: when, at which computer, and by whom. */
   lastRestore?(): (Pick<Happened, 'is' | 'node' | 'by'> & { at: string }) | undefined
   backups(): {
@@ -81,7 +81,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   let restoredAt: string | undefined
   let errorsAt: string | undefined
 
-  const eventsUpTo = (picture: Picture): Happened[] => {
+  const eventsUpTo = (picture: ClusterSnapshot): Happened[] => {
     const now = clock.monotonic()
     const ofNodes = changes.since(
       { ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' },
@@ -95,7 +95,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     ]
   }
 
-  const noteEvents = (picture: Picture) => {
+  const noteEvents = (picture: ClusterSnapshot) => {
     const restore = options.lastRestore?.()
     if (restore && restore.at !== restoredAt) diary.noteOnce(restore)
     restoredAt = restore?.at
@@ -164,7 +164,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   })
   const stopListening = health.onChange(() => set(look()))
   const closed = new AbortController()
-  async function follow(recovering: Told<boolean>) {
+  async function follow(recovering: ObservableState<boolean>) {
     for await (const _ of statesOf(recovering, closed.signal)) set(look())
   }
   if (options.recovering) void follow(options.recovering)
@@ -184,7 +184,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   }
 }
 
-function nodeOf(node: Node, all: readonly Node[]): ClusterNode {
+function nodeOf(node: MonitoredNode, all: readonly MonitoredNode[]): ClusterNode {
   const { name, endpoint, computer, memberId, votes, status, since, pace, findings } = node
   const known = {
     name,

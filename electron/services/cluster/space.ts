@@ -3,7 +3,7 @@ import { hasOutgrown } from '../../cluster/etcd/local/database-size'
 import type { Clock } from '../../platform/clock'
 import { freeBytes } from '../../platform/files/free-bytes'
 import type { Log } from '../../platform/logging/log'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import { type Filling, growthOf, withFilling } from './growth'
 
 const lookAtDiskEveryMs = 10_000
@@ -14,7 +14,7 @@ export interface SpaceOptions {
   /** The application starts the nodes, so one that is down and has outgrown its quota comes back with a larger one. */
   growsAtStart?: boolean
   /** How full the cluster was before this start. */
-  fillings: Kept<readonly Filling[]>
+  fillings: PersistedValue<readonly Filling[]>
   clock: Clock
   log: Log
 }

@@ -1,5 +1,5 @@
 import { freeNodeName } from '../../cluster/etcd/free-node-name'
-import type { Member } from '../../cluster/etcd/model'
+import type { EtcdMember } from '../../cluster/etcd/model'
 
 /** The usual paths of a node's certificates. The admin adjusts them in the command. */
 const certificates = [
@@ -12,7 +12,7 @@ const certificates = [
  * The command that starts etcd as a new member of an existing cluster.
  * @param quotaBytes the other nodes' quota, if known: the smallest quota limits the whole cluster
  */
-export function startCommand(peerUrl: string, members: readonly Member[], quotaBytes?: number): string {
+export function startCommand(peerUrl: string, members: readonly EtcdMember[], quotaBytes?: number): string {
   const name = freeNodeName(members)
   const { protocol, hostname } = new URL(peerUrl)
   const clientUrl = `${protocol}//${hostname}:2379`

@@ -7,7 +7,7 @@ import { type Clock, instantOf } from '../../platform/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type RecordsLater, recordLater } from '../../terminal/record-later'
 import { problemSentence } from './problem-sentence'
-import type { Work, WorkOptions } from './work'
+import type { ClusterTaskRunner, WorkOptions } from './work'
 import { workOf } from './works'
 
 export interface TaskOptions extends WorkOptions, RecordsLater {
@@ -16,7 +16,7 @@ export interface TaskOptions extends WorkOptions, RecordsLater {
   onChange(state: TaskState): void
 }
 
-export interface Tasks {
+export interface ClusterTasks {
   /**
    * Begins a task; `onChange` receives its progress.
    * @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
@@ -34,7 +34,7 @@ export interface Tasks {
 }
 
 /** Runs cluster tasks, one at a time in the whole venue, and records each in the audit trail. */
-export function createTasks(options: TaskOptions): Tasks {
+export function createTasks(options: TaskOptions): ClusterTasks {
   const { clock, log, terminalId } = options
   let callOff = () => {}
 
@@ -71,7 +71,7 @@ export function createTasks(options: TaskOptions): Tasks {
     async begin({ username }, task) {
       const since = instantOf(clock)
       const endTurn = await takeTurn(options, { terminalId, username, task: task.task, since })
-      let work: Work
+      let work: ClusterTaskRunner
       try {
         work = await workOf(task, options)
       } catch (refusal) {

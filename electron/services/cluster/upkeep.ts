@@ -10,7 +10,7 @@ import { nodesInTurn } from './in-turn'
 import { enlargeQuota, NotRaised } from './larger-quota'
 import { hasRoom, saysFull, spaceNow } from './room'
 import { nodeNamed, untilAnswers } from './seen-nodes'
-import type { TaskOf, Work, WorkOptions } from './work'
+import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
@@ -35,17 +35,17 @@ export const isUpkeep = (task: ClusterTask): task is Upkeep => names.some(name =
  * What any cluster needs now and then, whoever runs its nodes.
  * @throws Refusal `NODE_SILENT`, `NOT_FOUND`
  */
-export function upkeep(task: Upkeep, options: WorkOptions): Work {
+export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
   const { connection, health } = options
   const { care } = connection
 
   /** A node that is sending a backup stays silent from the start of its defragmentation until the backup is written. */
-  async function afterBackup(step: Parameters<Work>[0]): Promise<void> {
+  async function afterBackup(step: Parameters<ClusterTaskRunner>[0]): Promise<void> {
     const isSaving = () => options.backups?.().task?.step === 'saving'
     if (isSaving()) step({ is: 'backing-up' })
     while (isSaving()) await pause(250)
   }
-  const compact: Work = async step => {
+  const compact: ClusterTaskRunner = async step => {
     step({ is: 'compacting' })
     const { revision } = await connection.range('', '\0', { countOnly: true })
     await connection.compact(revision).catch((error: unknown) => {
@@ -55,7 +55,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
     await untilDeleted(connection)
     return {}
   }
-  const defragment: Work = async step => {
+  const defragment: ClusterTaskRunner = async step => {
     const { inTurn, relieve } = nodesInTurn(options)
     for (const node of inTurn) {
       if (node.endpoint === undefined) continue
@@ -69,7 +69,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
     }
     return {}
   }
-  const disarm: Work = async step => {
+  const disarm: ClusterTaskRunner = async step => {
     step({ is: 'disarming' })
     await care.disarm()
     const [damaged] = (await care.alarms()).filter(({ alarm }) => alarm === 'CORRUPT')
@@ -83,7 +83,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): Work {
       expectAll(health)
       return async (step, calledOff) => {
         const before = await spaceNow(connection)
-        const spaceAfter = async (...works: Work[]) => {
+        const spaceAfter = async (...works: ClusterTaskRunner[]) => {
           for (const work of works) await work(step, calledOff)
           await health.refresh()
           return spaceNow(connection)

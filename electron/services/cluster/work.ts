@@ -21,7 +21,7 @@ export interface WorkOptions {
  * Carries out a task and reports each step. `calledOff` ends a wait for a person.
  * @returns the task's measurements, if any
  */
-export type Work = (
+export type ClusterTaskRunner = (
   step: (step: TaskStep) => void,
   calledOff: AbortSignal,
 ) => Promise<Pick<TaskState, 'pauseMs' | 'room'>>

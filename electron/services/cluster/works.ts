@@ -3,13 +3,13 @@ import { Refusal } from '#shared/contract/refusals'
 import { addMember, removeMember } from './members-elsewhere'
 import { withOwnNodes } from './own-nodes'
 import { isUpkeep, upkeep } from './upkeep'
-import type { Work, WorkOptions } from './work'
+import type { ClusterTaskRunner, WorkOptions } from './work'
 
 /**
  * Checks a task and returns its work, without starting it.
  * @throws Refusal `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
  */
-export async function workOf(task: ClusterTask, options: WorkOptions): Promise<Work> {
+export async function workOf(task: ClusterTask, options: WorkOptions): Promise<ClusterTaskRunner> {
   if (isUpkeep(task)) return upkeep(task, options)
   const { runBy } = options.home
   // The inviting till, or the node agents, have the list of these nodes.

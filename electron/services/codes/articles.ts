@@ -1,5 +1,5 @@
 import { goodsLimits } from '#shared/codes/goods'
-import type { Article } from '#shared/codes/goods-contract'
+import type { MerchandiseItem } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
@@ -31,7 +31,7 @@ export function createArticles(options: EditOptions): Service<'codes', 'setArtic
 }
 
 /** A changed article keeps its place, and so its key at the counter. */
-function withArticle(articles: readonly Article[], article: Article): Article[] {
+function withArticle(articles: readonly MerchandiseItem[], article: MerchandiseItem): MerchandiseItem[] {
   const at = articles.findIndex(({ articleId }) => articleId === article.articleId)
   if (at >= 0) return articles.with(at, article)
   if (articles.length >= goodsLimits.articles)

@@ -3,13 +3,13 @@ import { keptIn } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
-import type { Invitations } from '../tills'
+import type { InvitationService } from '../tills'
 import { rememberingManagers } from './managers'
 import { createComputers } from './service'
 
 /** The rest of this folder also works while no cluster answers, so the application opens it before any capability. */
 export const computersCapability = capability({
-  start: (terminal: Terminal & { computer: Computer; invitations: Invitations }) => ({
+  start: (terminal: Terminal & { computer: Computer; invitations: InvitationService }) => ({
     computers: createComputers(terminal, terminal.computer.home),
   }),
   backgroundJobs(terminal) {

@@ -2,11 +2,11 @@ import { mayCall } from '#shared/users/roles'
 import { refused } from '../../cluster/node-agent'
 import { keyspace } from '../../data/keyspace'
 import type { Clock } from '../../platform/clock'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { createSignInPauses, passwordFits } from '../users'
 
-type Managers = Kept<{ username: string; passwordHash: string }[]>
+type Managers = PersistedValue<{ username: string; passwordHash: string }[]>
 
 /** @returns a function that saves the managers' and admins' password hashes, if they have changed */
 export function rememberingManagers({ connection, replica }: Uses<'connection' | 'replica'>, kept: Managers) {

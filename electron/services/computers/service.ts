@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { VenueComputer } from '#shared/computers/topology'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
 import { keptIn } from '../../cluster/data-folder'
 import { untilAnswered } from '../../cluster/etcd/until-answered'
@@ -14,19 +14,19 @@ import { recordLater } from '../../terminal/record-later'
 import { statesOf } from '../../terminal/states'
 import { longestPause } from '../cluster'
 import { revokeTicketKey } from '../codes'
-import { addressNear, type Invitations } from '../tills'
+import { addressNear, type InvitationService } from '../tills'
 
 const drillsWithinMs = 60_000
 
 /** Passes an admin's decisions on to the node agent, and records them in the audit trail. */
 export function createComputers(
-  terminal: Terminal & { invitations: Invitations },
+  terminal: Terminal & { invitations: InvitationService },
   home: Home,
 ): Service<'computers', 'setVotes' | 'setKeepsData' | 'replace' | 'reportStolen' | 'drill'> {
   const { connection, replica, terminalId, invitations, clock, signal } = terminal
   const nodeAgent = () => requireNodeAgent(home.nodeAgent)
   const { waitingRecords } = keptIn(terminal.ownDir)
-  const record = ({ username }: { username: string }, done: Action) =>
+  const record = ({ username }: { username: string }, done: AuditAction) =>
     recordLater(
       { ...terminal, waitingRecords },
       { actor: username, subject: keyspace.terminal.key(terminalId), ...done },

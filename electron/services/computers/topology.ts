@@ -4,10 +4,10 @@ import type { Topology, VenueComputer } from '#shared/computers/topology'
 import { formatVersions } from '../../data/keyspace'
 import type { ReplicaState } from '../../data/replica'
 
-export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
+export type ReplicaTills = Pick<ReplicaState, 'terminals' | 'presences'>
 
 /** What a till knows about its venue without a node agent. */
-export interface Whereabouts {
+export interface ComputerContext {
   runBy: RunBy
   canSell: boolean
   /** No node answers. */
@@ -24,8 +24,8 @@ export interface Whereabouts {
 /** @param shared what this computer's node agent says, if it has one */
 export function topologyOf(
   shared: Topology | undefined,
-  tills: Tills | undefined,
-  at: Whereabouts,
+  tills: ReplicaTills | undefined,
+  at: ComputerContext,
 ): Topology {
   if (shared) {
     // A till of this release that the node agent does not list was shut out, and its sign of life is about to end.
@@ -59,11 +59,11 @@ export function topologyOf(
   }
 }
 
-const runnerIn = ({ presences }: Tills) => [...presences].find(([, { runsNodes }]) => runsNodes)?.[0]
+const runnerIn = ({ presences }: ReplicaTills) => [...presences].find(([, { runsNodes }]) => runsNodes)?.[0]
 
 function tillsOf(
-  { terminals, presences }: Tills,
-  at: Whereabouts,
+  { terminals, presences }: ReplicaTills,
+  at: ComputerContext,
   first: string | undefined,
 ): VenueComputer[] {
   // A till without a journal was given up, or is only a part of the demo's past.

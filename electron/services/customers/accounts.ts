@@ -9,7 +9,7 @@ import { keyspace, type User } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
 import { addressKey, ownerOf, registrantOf, requireFree, unconfirmedKey } from './addresses'
-import type { Parts } from './options'
+import type { CustomerDependencies } from './options'
 import {
   buyerOf,
   changed,
@@ -22,7 +22,7 @@ import {
 } from './records'
 
 /** How customers come to be, and how they sign in. */
-export interface Accounts extends Service<'customers', 'create'> {
+export interface CustomerAccounts extends Service<'customers', 'create'> {
   /**
    * The username of the customer who has a guest's address; their record is not changed. If nobody has it, a customer
    * is made under `guest.username`. An account that has not confirmed the address is never taken.
@@ -59,7 +59,7 @@ export interface Accounts extends Service<'customers', 'create'> {
   ): Promise<void>
 }
 
-export function createAccounts(parts: Parts): Accounts {
+export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
   const { connection, auditLog, clock, passwords } = parts
 
   async function create(by: Actor, customer: NewCustomer, more: Partial<User> = {}): Promise<BuyerName> {

@@ -1,12 +1,12 @@
-import type { Purpose } from '#shared/customers/profile'
+import type { ConsentPurpose } from '#shared/customers/profile'
 import type { Recipient } from '#shared/customers/records-contract'
 import { keyspace, type User } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { answerAmong, withEmail } from './merged-details'
-import type { Parts } from './options'
+import type { CustomerDependencies } from './options'
 
 /** Reads the cluster and not a copy, which may lack a no or an erasure of a moment ago. */
-export async function consenting({ connection, auditLog }: Parts, by: Actor, purpose: Purpose) {
+export async function consenting({ connection, auditLog }: CustomerDependencies, by: Actor, purpose: ConsentPurpose) {
   const subject = keyspace.user.prefix()
   await auditLog.administer({
     compare: [],

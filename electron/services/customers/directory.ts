@@ -15,7 +15,7 @@ import { buyerOf, linkedAtMost } from './records'
 const numberLine = /^[+(]?\d[\d ()/-]{7,}$/gm
 
 /** A customer, and the text that is searched. */
-interface Entry {
+interface DirectoryEntry {
   person: BuyerName
   text: string
   mergedInto?: string | undefined
@@ -23,7 +23,7 @@ interface Entry {
 }
 
 /** What is typed for a new customer. */
-type Typed = Record<'name' | 'email' | 'phone', string>
+type ContactInput = Record<'name' | 'email' | 'phone', string>
 
 const doublesShown = 3
 
@@ -37,7 +37,7 @@ export interface Directory {
   /** As `find`, but an empty text fits everybody. `total` counts those beyond the limit, too. */
   list(text: string, limit: number): { customers: BuyerName[]; total: number }
   /** A few customers who may be this person; those with the same address or number first. */
-  alike(typed: Typed): BuyerName[]
+  alike(typed: ContactInput): BuyerName[]
   /** The username of the record that has this address. */
   withEmail(email: string): string | undefined
   close(): void
@@ -48,12 +48,12 @@ export interface Directory {
  * 100,000 took 166 MB and up to 800 ms.
  */
 export function openDirectory({ connection, log }: { connection: Connection; log: Log }): Directory {
-  let entries = new Map<string, Entry>()
+  let entries = new Map<string, DirectoryEntry>()
   let ready = () => {}
   const whole = new Promise<void>(resolve => {
     ready = resolve
   })
-  const take = (into: Map<string, Entry>, kv: KeyValue) => {
+  const take = (into: Map<string, DirectoryEntry>, kv: KeyValue) => {
     const decoded = keyspace.user.decode(kv.value)
     if (!decoded.ok || decoded.value.role !== 'customer' || decoded.value.state !== 'active') {
       into.delete(kv.key)
@@ -75,8 +75,8 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     })
   }
   /** The customers of whom a record fits. A double stands for the customer that it was merged into. */
-  const matching = (fits: (entry: Entry) => boolean): Set<Entry> => {
-    const found = new Set<Entry>()
+  const matching = (fits: (entry: DirectoryEntry) => boolean): Set<DirectoryEntry> => {
+    const found = new Set<DirectoryEntry>()
     for (const entry of entries.values()) {
       let own = fits(entry) ? entry : undefined
       for (let links = 0; own?.mergedInto !== undefined && links < linkedAtMost; links++)
@@ -85,7 +85,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     }
     return found
   }
-  const shown = (entry: Entry): BuyerName => {
+  const shown = (entry: DirectoryEntry): BuyerName => {
     const all = new Set([entry])
     for (const { doubles = [] } of all)
       for (const double of doubles) all.add(entries.get(keyspace.user.key(double)) ?? entry)
@@ -99,7 +99,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     const found = matching(({ text }) => fits(text))
     return { customers: best(found, typed, limit).map(shown), total: found.size }
   }
-  const alike = ({ name, email, phone }: Typed) => {
+  const alike = ({ name, email, phone }: ContactInput) => {
     const address = withPlainDomain(email.trim()).toLowerCase()
     const digits = phone.replace(/\D/g, '').slice(-4)
     const reached = matching(
@@ -121,7 +121,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     prefix: keyspace.user.prefix(),
     log,
     onSnapshot() {
-      const next = new Map<string, Entry>()
+      const next = new Map<string, DirectoryEntry>()
       return {
         take: kvs => {
           for (const kv of kvs) take(next, kv)
@@ -161,12 +161,12 @@ export function openDirectory({ connection, log }: { connection: Connection; log
  * Names that begin with the typed text come first and unconfirmed accounts last, each group sorted by name. One letter
  * fits thousands, so only the best are kept.
  */
-function best(entries: Iterable<Entry>, typed: string, limit: number): Entry[] {
+function best(entries: Iterable<DirectoryEntry>, typed: string, limit: number): DirectoryEntry[] {
   const first = ` ${typedWords(typed)[0]?.[0]}`
-  const rank = ({ text, person }: Entry) => (person.unconfirmed ? 2 : text.startsWith(first) ? 0 : 1)
-  const isBefore = (one: Entry, other: Entry) =>
+  const rank = ({ text, person }: DirectoryEntry) => (person.unconfirmed ? 2 : text.startsWith(first) ? 0 : 1)
+  const isBefore = (one: DirectoryEntry, other: DirectoryEntry) =>
     (rank(one) - rank(other) || (one.text < other.text ? -1 : 1)) < 0
-  const kept: Entry[] = []
+  const kept: DirectoryEntry[] = []
   for (const entry of entries) {
     const last = kept[limit - 1]
     if (last && isBefore(last, entry)) continue

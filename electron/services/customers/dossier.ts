@@ -4,7 +4,7 @@ import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import type { OrderRecord } from '../orders'
 import { ordersOf, withDatesNow } from './history'
 import { lostSales } from './lost-names'
-import { futureTickets, isOpen, keptUntil, type Moment } from './nameless'
+import { futureTickets, isOpen, keptUntil, type RetentionCheck } from './nameless'
 import { kindName, mailAbout, personalKeys } from './personal-keys'
 import { type PersonRecord, profileOf, withDoubles } from './records'
 
@@ -66,7 +66,7 @@ const personalFields = [
 
 export function erasureOf(
   { records, current: orders, others, mail, undecided }: Dossier,
-  moment: Moment,
+  moment: RetentionCheck,
 ): Erasure {
   const counts: Erasure['others'] = {}
   for (const kind of [...others, ...mail].map(kindName)) counts[kind] = (counts[kind] ?? 0) + 1

@@ -4,17 +4,17 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import type { Connection } from '../../cluster/etcd/model'
 import { readKeys } from '../../cluster/etcd/read-keys'
 import { keyspace } from '../../data/keyspace'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
 import { addressesFreed, erasedRecord, momentOf } from './erasure'
-import { type Moment, makeNameless, nameless } from './nameless'
+import { type RetentionCheck, makeNameless, nameless } from './nameless'
 import { personalKeys, removal } from './personal-keys'
 import { changed, recordOf, recordsOf, withDoubles, without } from './records'
 
 /** The people and orders whose names a till's own files must forget. */
 export interface Erased {
-  moment: Moment
+  moment: RetentionCheck
   usernames: Set<string>
   orderIds: Set<string>
 }
@@ -52,7 +52,7 @@ export function withoutErasedNames(order: Order, { moment, usernames, orderIds }
 export async function eraseDoubles(
   connection: Connection,
   erased: ReadonlyMap<string, unknown>,
-  { at }: Moment,
+  { at }: RetentionCheck,
 ): Promise<string[]> {
   const all: string[] = []
   if (erased.size === 0) return all
@@ -103,7 +103,7 @@ export async function finishErasures(connection: Connection, { moment, usernames
  */
 export function afterErasures(
   parts: Uses<'connection' | 'replica' | 'clock' | 'log'>,
-  done: Kept<number>,
+  done: PersistedValue<number>,
   forget: (revision: number) => Promise<void>,
 ): BackgroundJob {
   const { connection, replica } = parts

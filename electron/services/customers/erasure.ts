@@ -18,8 +18,8 @@ import { withDatesNow } from './history'
 import { forgetAsHost } from './hosts'
 import { isSameName, isSamePhone } from './likeness'
 import { forgetInLostSales } from './lost-names'
-import { erasedMark, futureTickets, isOpen, type Moment, makeNameless, withTypedNames } from './nameless'
-import type { Parts } from './options'
+import { erasedMark, futureTickets, isOpen, type RetentionCheck, makeNameless, withTypedNames } from './nameless'
+import type { CustomerDependencies } from './options'
 import { noPersonalKeys, removal } from './personal-keys'
 import {
   asRead,
@@ -35,13 +35,13 @@ import {
 /** A customer's rights to see their data, and to have them deleted. */
 export type Rights = Service<'customerRecords', 'exportOf' | 'erasureOf' | 'erase'>
 
-export async function momentOf({ connection, clock }: Pick<Parts, 'connection' | 'clock'>): Promise<Moment> {
+export async function momentOf({ connection, clock }: Pick<CustomerDependencies, 'connection' | 'clock'>): Promise<RetentionCheck> {
   const { retention } = keyspace.config
   const kv = await connection.get(retention.key())
   return { at: instantOf(clock), retention: kv ? retention.read(kv) : usualRetention }
 }
 
-export function createRights(parts: Parts): Rights {
+export function createRights(parts: CustomerDependencies): Rights {
   const { connection, auditLog, clock } = parts
   const dossier = async (username: string) => dossierOf(connection, await livingPerson(connection, username))
   return {
@@ -75,7 +75,7 @@ export function createRights(parts: Parts): Rights {
   }
 }
 
-function nothingLeft({ at }: Moment): Erasure {
+function nothingLeft({ at }: RetentionCheck): Erasure {
   return { at, fields: [], others: {}, orders: [], invoices: [], open: [], futureTickets: 0 }
 }
 
@@ -83,7 +83,7 @@ function nothingLeft({ at }: Moment): Erasure {
  * The same person may have reserved under their name or number, without their record. So may a namesake: another number
  * outweighs the name, and an order that is open or has tickets to come keeps both.
  */
-async function forgetTypedNames(connection: Connection, { records }: Dossier, moment: Moment) {
+async function forgetTypedNames(connection: Connection, { records }: Dossier, moment: RetentionCheck) {
   const phones = records.flatMap(({ user }) => user.phone || [])
   const isTheirs = ({ customerName, customerPhone, invoice }: Partial<Order>) =>
     customerPhone && phones.length > 0
@@ -110,10 +110,10 @@ async function forgetTypedNames(connection: Connection, { records }: Dossier, mo
  * @returns whether it was done; if not, the caller reads the dossier anew
  */
 export async function eraseAsRead(
-  { connection, auditLog }: Parts,
+  { connection, auditLog }: CustomerDependencies,
   by: Actor,
   { person, records, usernames, orders, others }: Dossier,
-  moment: Moment & { why: 'asked' | 'no-visit'; operationId?: string },
+  moment: RetentionCheck & { why: 'asked' | 'no-visit'; operationId?: string },
 ): Promise<boolean> {
   // A username that is not generated may be made from the name, so the orders get another.
   const heir = usernames.find(isGenerated) ?? newId()

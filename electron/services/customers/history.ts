@@ -5,14 +5,14 @@ import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import { type OrderRecord, readOrders } from '../orders'
-import type { Parts } from './options'
+import type { CustomerDependencies } from './options'
 import { livingPerson, personOf, withDoubles } from './records'
 
 /** What one order has for one event. `totalMinor` is that of the whole order. */
 type Purchase = ReturnType<typeof keyspace.purchase.read> & { eventId: string }
 
 /** What a customer has bought and likes, with what their doubles have. No method needs the directory. */
-export interface History {
+export interface CustomerHistory {
   /** The usernames under which a customer's keys stand: their own, then those of their doubles. */
   usernamesOf(username: string): Promise<string[]>
   /** From the index, without reading the orders; the newest first. */
@@ -56,7 +56,7 @@ export async function withDatesNow(connection: Connection, orders: readonly Orde
   }))
 }
 
-export function createHistory({ connection, clock }: Parts): History {
+export function createHistory({ connection, clock }: CustomerDependencies): CustomerHistory {
   const usernamesOf = async (username: string) => {
     const person = await personOf(connection, username)
     return person ? (await withDoubles(connection, person)).map(({ user }) => user.username) : [username]

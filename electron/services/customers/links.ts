@@ -3,7 +3,7 @@ import type { Service } from '#shared/contract/service'
 import { found } from '../../terminal/edit-record'
 import { registrationEnded } from './addresses'
 import { withDetailsGiven, withoutDetailsOf } from './merged-details'
-import type { Parts } from './options'
+import type { CustomerDependencies } from './options'
 import {
   changed,
   entryAbout,
@@ -19,7 +19,7 @@ import {
 } from './records'
 
 /** Households and merges. Both ends of a link name each other, and one transaction writes both. */
-export type Links = Service<'customerRecords', 'joinHousehold' | 'leaveHousehold' | 'merge' | 'split'>
+export type CustomerLinks = Service<'customerRecords', 'joinHousehold' | 'leaveHousehold' | 'merge' | 'split'>
 
 export function requireFew(records: readonly PersonRecord[]): void {
   if (records.length > linkedAtMost) throw new Refusal('TOO_MANY_LINKED', { most: linkedAtMost })
@@ -36,7 +36,7 @@ function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
   })
 }
 
-export function createLinks(parts: Parts): Links {
+export function createLinks(parts: CustomerDependencies): CustomerLinks {
   const { connection } = parts
   /** The customer's record that is in a household, which may be a double; or else their own. */
   async function housed(username: string) {

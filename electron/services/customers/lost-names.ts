@@ -2,7 +2,7 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import type { Connection } from '../../cluster/etcd/model'
 import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type StoredLostSale } from '../../data/keyspace'
-import { type Moment, nameless } from './nameless'
+import { type RetentionCheck, nameless } from './nameless'
 
 /** The records of lost sales, which are few. Each has a copy of its order. */
 export async function lostSales(connection: Connection) {
@@ -18,7 +18,7 @@ export async function lostSales(connection: Connection) {
  */
 export async function forgetInLostSales(
   connection: Connection,
-  { at }: Moment,
+  { at }: RetentionCheck,
   fits: (lost: StoredLostSale) => boolean,
 ): Promise<number> {
   const keepingNothing = { at, retention: { invoiceYears: -1 } }

@@ -11,7 +11,7 @@ import { mailAbout, removal } from './personal-keys'
 import { asRead } from './records'
 
 /** When an erasure takes place, and by which rule. */
-export interface Moment {
+export interface RetentionCheck {
   at: string
   retention: Retention
 }
@@ -26,13 +26,13 @@ export const futureTickets = (order: Order, at: string): number =>
     : 0
 
 /** The last day of the address on an order's invoice; undefined if there is no invoice, or its time is over. */
-export function keptUntil({ invoice }: Order, { at, retention }: Moment): string | undefined {
+export function keptUntil({ invoice }: Order, { at, retention }: RetentionCheck): string | undefined {
   const day = invoice && invoiceKeptUntil(invoice.issuedAt, retention)
   return day !== undefined && day >= at.slice(0, 10) ? day : undefined
 }
 
 /** An order without anything that names its customer, except the address of an invoice that must be kept. */
-export function nameless(order: Order, moment: Moment): Order {
+export function nameless(order: Order, moment: RetentionCheck): Order {
   const { customerName: _name, customerPhone: _phone, note: _note, guestOf: _host, invoice, ...rest } = order
   // An import remembers the note that it has changed.
   const brought = order.brought && { brought: { ...order.brought, before: order.brought.before && {} } }
@@ -51,7 +51,7 @@ export function nameless(order: Order, moment: Moment): Order {
 export async function makeNameless(
   connection: Connection,
   { kv, order }: OrderRecord,
-  moment: Moment,
+  moment: RetentionCheck,
   buyer = order.buyer,
 ): Promise<boolean> {
   const after = { ...nameless(order, moment), buyer }

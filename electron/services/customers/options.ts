@@ -15,7 +15,7 @@ export interface CustomersOptions extends Uses<'connection' | 'auditLog' | 'cloc
 }
 
 /** What the parts of this service share. */
-export interface Parts extends CustomersOptions {
+export interface CustomerDependencies extends CustomersOptions {
   /** Reads all customers at the first call. */
   directory(): Promise<Directory>
 }

@@ -10,7 +10,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { found } from '../../terminal/edit-record'
 import { addressKey, registrationEnded, requireFree } from './addresses'
 import { noPassedDown } from './merged-details'
-import type { Parts } from './options'
+import type { CustomerDependencies } from './options'
 import {
   buyerOf,
   changed,
@@ -39,7 +39,7 @@ function checkedAddress(fields: AddressFields) {
   return stored
 }
 
-export function createProfiles(parts: Parts): Profiles {
+export function createProfiles(parts: CustomerDependencies): Profiles {
   const { connection, clock } = parts
 
   /** The writes that keep an address for its owner, and free the one before. */

@@ -6,7 +6,7 @@ import { found } from '../../terminal/edit-record'
 import { addressKey, ownerOf, registrantOf, registrationEnded, unconfirmedKey } from './addresses'
 import { requireFew } from './links'
 import { withDetailsGiven } from './merged-details'
-import type { Parts } from './options'
+import type { CustomerDependencies } from './options'
 import {
   changed,
   entryAbout,
@@ -33,7 +33,7 @@ export interface ProvenAddresses {
   claimAddress(email: string, reader: { password: string; name?: string | undefined }): Promise<Profile>
 }
 
-export function createProvenAddresses(parts: Parts): ProvenAddresses {
+export function createProvenAddresses(parts: CustomerDependencies): ProvenAddresses {
   const { connection, passwords } = parts
 
   /** `holder` is the record with the address. It is the `owner`'s own, or a double of theirs. */

@@ -1,5 +1,5 @@
 import { validate as isGenerated } from 'uuid'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { type Profile, profile } from '#shared/customers/profile'
 import { coded } from '#shared/languages/coded'
@@ -7,7 +7,7 @@ import type { BuyerName } from '#shared/orders/find-orders'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/etcd/model'
 import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type User } from '../../data/keyspace'
-import type { Actor, Entry } from '../../terminal/audit-log'
+import type { Actor, AuditLogEntry } from '../../terminal/audit-log'
 import { type EditOptions, editTries, found } from '../../terminal/edit-record'
 import { withEmail } from './merged-details'
 
@@ -114,7 +114,7 @@ export function without(usernames: readonly string[] | undefined, gone: readonly
 }
 
 /** An audit record stays for good, so it does not name a customer whose username may be made from their name. */
-export function entryAbout(username: string, by: Actor, action: Action): Entry {
+export function entryAbout(username: string, by: Actor, action: AuditAction): AuditLogEntry {
   if (isGenerated(username)) return { actor: by.username, subject: keyspace.user.key(username), ...action }
   const actor = by.username === username ? 'customer' : by.username
   return { actor, subject: keyspace.user.prefix(), ...action }
@@ -125,7 +125,7 @@ interface Writing {
   read: readonly PersonRecord[]
   compare?: readonly Compare[]
   success: readonly Op[]
-  entry: Entry
+  entry: AuditLogEntry
 }
 
 /**

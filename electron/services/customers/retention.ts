@@ -13,8 +13,8 @@ import { eraseAsRead, momentOf } from './erasure'
 import { withDatesNow } from './history'
 import { hostForgetter } from './hosts'
 import { forgetInLostSales } from './lost-names'
-import { erasedMark, isOpen, type Moment, makeNameless, withTypedNames } from './nameless'
-import type { Parts } from './options'
+import { erasedMark, isOpen, type RetentionCheck, makeNameless, withTypedNames } from './nameless'
+import type { CustomerDependencies } from './options'
 import { asRead, changed, type PersonRecord, recordOf } from './records'
 
 /** Lets names go by themselves. */
@@ -38,7 +38,7 @@ function monthsBefore(at: string, months: number): number {
   return date.setUTCMonth(date.getUTCMonth() - months)
 }
 
-export function createRetention(parts: Parts): Retaining {
+export function createRetention(parts: CustomerDependencies): Retaining {
   const { connection, log } = parts
   const { retention, swept } = keyspace.config
 
@@ -60,7 +60,7 @@ export function createRetention(parts: Parts): Retaining {
   }
 
   /** The keys sort by the invoices' dates, so the first ones are due first. */
-  async function dueInvoices({ at, retention: rule }: Moment) {
+  async function dueInvoices({ at, retention: rule }: RetentionCheck) {
     const from = keyspace.keptInvoice.prefix()
     const { kvs } = await connection.range(from, prefixEnd(from), { limit: 5_000, keysOnly: true })
     return kvs.flatMap(({ key }) => {
@@ -69,7 +69,7 @@ export function createRetention(parts: Parts): Retaining {
     })
   }
 
-  async function forgetAddress({ key, orderId }: { key: string; orderId: string }, moment: Moment) {
+  async function forgetAddress({ key, orderId }: { key: string; orderId: string }, moment: RetentionCheck) {
     const [record] = await readOrders(connection, [orderId])
     if (record && !(await makeNameless(connection, record, moment))) return
     await connection.txn({ compare: [], success: [remove(key), erasedMark(moment.at)] })
@@ -79,7 +79,7 @@ export function createRetention(parts: Parts): Retaining {
   async function eraseIfAway(
     by: Actor,
     username: string,
-    moment: Moment,
+    moment: RetentionCheck,
     since: number,
     forgetAsHost: ReturnType<typeof hostForgetter>,
   ): Promise<boolean> {
@@ -126,7 +126,7 @@ export function createRetention(parts: Parts): Retaining {
     return buyers
   }
 
-  async function eraseAway(by: Actor, moment: Moment, since: number, signal: AbortSignal | undefined) {
+  async function eraseAway(by: Actor, moment: RetentionCheck, since: number, signal: AbortSignal | undefined) {
     const forgetAsHost = hostForgetter(connection)
     const recent = await buyersSince(since)
     for await (const username of customersBefore(since)) {

@@ -1,13 +1,13 @@
 import type { Service } from '#shared/contract/service'
 import type { BuyerName } from '#shared/orders/find-orders'
 import { keyspace } from '../../data/keyspace'
-import { type Accounts, createAccounts } from './accounts'
+import { type CustomerAccounts, createAccounts } from './accounts'
 import { consenting } from './consenting'
 import { type Directory, openDirectory } from './directory'
 import { createRights, type Rights } from './erasure'
-import { createHistory, type History } from './history'
-import { createLinks, type Links } from './links'
-import type { CustomersOptions, Parts } from './options'
+import { createHistory, type CustomerHistory } from './history'
+import { createLinks, type CustomerLinks } from './links'
+import type { CustomersOptions, CustomerDependencies } from './options'
 import { createProfiles, type Profiles } from './profiles'
 import { createProvenAddresses, type ProvenAddresses } from './proven-address'
 import { buyerOf, personOf, reachable } from './records'
@@ -18,11 +18,11 @@ import { createRetention, type Retaining } from './retention'
  * merged works on the customer who has that record now.
  */
 export interface Customers
-  extends Accounts,
+  extends CustomerAccounts,
     Profiles,
     ProvenAddresses,
-    History,
-    Links,
+    CustomerHistory,
+    CustomerLinks,
     Rights,
     Retaining,
     Service<'customerRecords', 'list' | 'consenting'>,
@@ -43,7 +43,7 @@ export function createCustomers(options: CustomersOptions): Customers {
     await opened.ready
     return opened
   }
-  const parts: Parts = { ...options, directory }
+  const parts: CustomerDependencies = { ...options, directory }
 
   /** A member of the staff can be a buyer, too. */
   const read = async (username: string): Promise<BuyerName | undefined> => {

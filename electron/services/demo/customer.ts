@@ -1,6 +1,6 @@
 import { type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isPaidByOne } from '#shared/events/price-terms'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf } from '../../data/replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
@@ -13,11 +13,11 @@ const shareInView = 0.8
 /** The others want one of this many next events. */
 const nextEvents = 6
 
-export interface Customer {
+export interface DemoCustomer {
   eventName: string
   eventStart: string
   count: number
-  wanted: Wanted
+  wanted: PlaceSelection
 }
 
 /**
@@ -27,7 +27,7 @@ export interface Customer {
 export function nextCustomer(
   state: Readonly<ReplicaState>,
   { inView, nowMs, random }: { inView: readonly string[]; nowMs: number; random(): number },
-): Customer | undefined {
+): DemoCustomer | undefined {
   const oneOf = <T>(some: readonly T[]) => some[Math.floor(random() * some.length)]
   const size = oneOf(partySizes) ?? 1
   const open = [...state.inventories.values()]
@@ -44,9 +44,9 @@ export function nextCustomer(
 }
 
 /** Up to `most` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
-function entriesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): Customer[] {
+function entriesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): DemoCustomer[] {
   const event = inventory.event?.value
-  return [...inventory.ticketTypes.values()].flatMap(({ value: type }): Customer[] => {
+  return [...inventory.ticketTypes.values()].flatMap(({ value: type }): DemoCustomer[] => {
     const price = type.prices.find(isPaidByOne)
     if (!event || !price || whyNotOnSale(event, type, nowMs, timeZone)) return []
     const count = Math.min(most, freeIn(inventory, type.sells) - leftOfType)

@@ -4,7 +4,7 @@ import type { Unattended } from '../selling'
 export const cashier = { username: 'second.cashier', name: 'Róisín Furlong', role: 'cashier' } as const
 
 /** Her terminal. It runs in the till's process, with its own id, ledger, journal and tray. */
-export interface Desk extends Unattended {
+export interface DemoDesk extends Unattended {
   drawers: Service<
     'drawers',
     'open' | 'interim' | 'count' | 'close',

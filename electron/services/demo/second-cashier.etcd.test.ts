@@ -10,7 +10,7 @@ import { seats } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { createSecondCashier } from './second-cashier'
-import type { Pace } from './work'
+import type { DemoPace } from './work'
 
 /** With its twenty seats the venue has 50 places, of which she must leave 20. */
 const venue = venueForEachTest({ floor: 30 })
@@ -27,7 +27,7 @@ async function markAsDemo() {
 async function atSecondTill() {
   const till = await venue.start('T02', { version: '0.11.0' })
   const desk = { ...till, terminalId: till.id, clock: systemClock, log: quietLog }
-  const start = (pace: Pace) => {
+  const start = (pace: DemoPace) => {
     const cashier = createSecondCashier({ ...desk, desk: async () => desk, pace })
     onTestFinished(cashier.close)
     return { ...cashier, state: (): SecondCashierState => cashier.watch(undefined, undefined).state() }

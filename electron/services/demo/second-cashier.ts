@@ -3,30 +3,30 @@ import type { Service } from '#shared/contract/service'
 import type { SecondCashierState, StoppedBecause } from '#shared/demo/contract'
 import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { keyspace } from '../../data/keyspace'
-import { settingOf, type Told, toldState } from '../../data/replica'
+import { settingOf, type ObservableState, toldState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { editRecord } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
-import { cashier, type Desk } from './desk'
+import { cashier, type DemoDesk } from './desk'
 import { closeShifts, shiftsOf } from './shift'
-import { type Pace, usualPace, work } from './work'
+import { type DemoPace, usualPace, work } from './work'
 
-export type { Desk } from './desk'
+export type { DemoDesk } from './desk'
 
 /** The demo's second cashier. She is off at each start. */
 export interface SecondCashier extends Service<'secondCashier', 'turn'> {
   /** Her state. She prefers `eventInView` until `left` aborts. @throws Refusal `DEMONSTRATION_ONLY` */
-  watch(eventInView: string | undefined, left: AbortSignal | undefined): Told<SecondCashierState>
+  watch(eventInView: string | undefined, left: AbortSignal | undefined): ObservableState<SecondCashierState>
   close(): Promise<void>
 }
 
-interface Options extends TerminalParts {
+interface SecondCashierOptions extends TerminalParts {
   /** Her terminal, opened at its first use. */
-  desk(): Promise<Desk>
-  pace?: Pace
+  desk(): Promise<DemoDesk>
+  pace?: DemoPace
 }
 
-export function createSecondCashier(options: Options): SecondCashier {
+export function createSecondCashier(options: SecondCashierOptions): SecondCashier {
   const { replica, log, pace = usualPace } = options
   const state = toldState<SecondCashierState>({ isOn: false, name: cashier.name, tickets: 0 })
   const inView = new Set<{ eventId: string }>()
@@ -42,7 +42,7 @@ export function createSecondCashier(options: Options): SecondCashier {
     state.set({ ...state.state(), isOn: false, stopped })
   }
   /** Each spell of work waits until the one before has closed its shift. */
-  const inTurn = (spell: (desk: Desk) => Promise<void>) => {
+  const inTurn = (spell: (desk: DemoDesk) => Promise<void>) => {
     const { signal } = closing
     turn = turn
       .then(async () => {

@@ -1,25 +1,25 @@
 import { newId } from '#shared/base/ids'
 import { coinOf, inCoins } from '#shared/selling/cash'
 import { venueCharges } from '../../data/replica'
-import type { Customer } from './customer'
-import { cashier, type Desk } from './desk'
+import type { DemoCustomer } from './customer'
+import { cashier, type DemoDesk } from './desk'
 
 /** The ids of one sale. */
-export interface Sale {
+export interface DemoSaleIds {
   basketId: string
   orderId: string
 }
 
-export const newSale = (): Sale => ({ basketId: newId(), orderId: newId() })
+export const newSale = (): DemoSaleIds => ({ basketId: newId(), orderId: newId() })
 
 /**
  * Holds a customer's places, and sells them for cash once `decided` resolves.
  * @throws Refusal, ClusterFailure, and what `decided` rejects with. Call `clearUp` then.
  */
 export async function serve(
-  { selling, replica }: Desk,
-  sale: Sale,
-  { wanted }: Customer,
+  { selling, replica }: DemoDesk,
+  sale: DemoSaleIds,
+  { wanted }: DemoCustomer,
   decided: () => Promise<void>,
 ): Promise<void> {
   const seller = { ...cashier, approvedBy: undefined }
@@ -39,7 +39,7 @@ export async function serve(
  * Ends a sale that was interrupted, and frees its places.
  * @returns whether it was made after all
  */
-export async function clearUp({ selling }: Desk, { basketId, orderId }: Sale): Promise<boolean> {
+export async function clearUp({ selling }: DemoDesk, { basketId, orderId }: DemoSaleIds): Promise<boolean> {
   const isMade = (await selling.settle(orderId)) !== undefined
   if (!isMade) await selling.release(basketId)
   return isMade

@@ -5,7 +5,7 @@ import { caughtUp } from '../../terminal/caught-up'
 import { hostOf } from '../../terminal/hosted'
 import type { Uses } from '../../terminal/uses'
 import { venueToday } from '../../terminal/venue-day'
-import { cashier, type Desk } from './desk'
+import { cashier, type DemoDesk } from './desk'
 
 /** Far from the trays that the counter suggests to a person. */
 const firstTray = 9
@@ -20,7 +20,7 @@ export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 't
 }
 
 /** Opens a shift for her, unless today's is in her till. Her customers pay exactly, so she needs no float. */
-export async function beInShift(desk: Desk): Promise<void> {
+export async function beInShift(desk: DemoDesk): Promise<void> {
   const { state } = desk.replica
   const today = venueToday(state, desk.clock)
   if (shiftsOf(desk).some(shift => tillOf(shift) === desk.terminalId && shift.day >= today)) return
@@ -31,7 +31,7 @@ export async function beInShift(desk: Desk): Promise<void> {
 }
 
 /** Counts and closes each shift of hers, with its Z report. */
-export async function closeShifts(desk: Desk): Promise<void> {
+export async function closeShifts(desk: DemoDesk): Promise<void> {
   await caughtUp(desk)
   for (const open of shiftsOf(desk)) {
     const step = () => ({ operationId: newId(), shift: markOf(open) })

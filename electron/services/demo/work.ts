@@ -4,11 +4,11 @@ import type { SecondCashierState, StoppedBecause } from '#shared/demo/contract'
 import { ClusterFailure } from '../../cluster/etcd/model'
 import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { nextCustomer } from './customer'
-import type { Desk } from './desk'
+import type { DemoDesk } from './desk'
 import { clearUp, newSale, serve } from './serve'
 import { beInShift } from './shift'
 
-export interface Pace {
+export interface DemoPace {
   /** How long a customer's places are held, so that other tills see them change twice. */
   decidingMs: number
   betweenMs: number
@@ -16,13 +16,13 @@ export interface Pace {
   customers: number
 }
 
-export const usualPace: Pace = { decidingMs: 1_500, betweenMs: 1_000, customers: 200 }
+export const usualPace: DemoPace = { decidingMs: 1_500, betweenMs: 1_000, customers: 200 }
 
 /** So many customers in a row without a sale are no chance. */
 const failuresInARow = 20
 
 interface Spell {
-  pace: Pace
+  pace: DemoPace
   /** Aborts when she is switched off. */
   off: AbortSignal
   /** Aborts when the application ends. Her next start clears up what is left then. */
@@ -35,7 +35,7 @@ interface Spell {
  * Serves one customer after another. She waits while the cluster does not answer.
  * @returns why she stopped; undefined if she was switched off
  */
-export async function work(desk: Desk, spell: Spell): Promise<StoppedBecause | undefined> {
+export async function work(desk: DemoDesk, spell: Spell): Promise<StoppedBecause | undefined> {
   const { pace, off, closing } = spell
   const { replica, clock, terminalId, log } = desk
   const wait = (ms: number) => pause(ms, undefined, { signal: off })

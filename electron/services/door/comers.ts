@@ -1,7 +1,7 @@
 import { readTicketCode } from '#shared/codes/ticket-code'
-import type { Verdict } from '#shared/door/contract'
+import type { DoorVerdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
-import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
+import { type ListedTicket, type TicketIssue, placeId, standIn, ticketOn } from '#shared/door/listed-order'
 import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
@@ -9,10 +9,10 @@ import { strayCodeId } from '../orders'
 import { clockSlackMs, type DoorList } from './list'
 
 /** One person at the door, and what the list says of their ticket. */
-export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted' | 'isWithdrawn'> {
+export interface Comer extends Pick<DoorVerdict, 'doubt' | 'isUnlisted' | 'isWithdrawn'> {
   orderId?: string | undefined
   /** Absent if what they showed is no ticket of this venue. */
-  holds?: { eventId: string; ticketId: string; paper?: Paper }
+  holds?: { eventId: string; ticketId: string; paper?: TicketIssue }
   ticket?: ListedTicket | undefined
   flaw?: DoorResult | undefined
   /** The tickets that have no barcode but the one that was shown. */

@@ -1,21 +1,21 @@
-import type { Verdict } from '#shared/door/contract'
+import type { DoorVerdict } from '#shared/door/contract'
 import type { KeyValue } from '../../cluster/etcd/model'
 import type { Comers } from './comers'
 import { judge, type Knowledge, type ScanRequest } from './judge'
-import type { Scan } from './own-scans'
+import type { DoorScan } from './own-scans'
 
 /** The entries as they were read, by key. */
-export type Read = ReadonlyMap<string, KeyValue>
+export type DoorKeyValues = ReadonlyMap<string, KeyValue>
 
 /** The door's way to the cluster, once the terminal is up. */
-export interface Link {
+export interface DoorClusterLink {
   isLive(): boolean
   /** Reads these orders and entries into the list. */
-  refresh(orderIds: readonly string[], keys: readonly string[]): Promise<Read>
+  refresh(orderIds: readonly string[], keys: readonly string[]): Promise<DoorKeyValues>
   /** Reads the orders that have one of these old barcodes into the list. */
   lookUp(codes: readonly string[]): Promise<void>
   /** Adds the passages to their entries. @returns false if one has changed since `read`; the list then has it */
-  write(scans: readonly Scan[], read: Read): Promise<boolean>
+  write(scans: readonly DoorScan[], read: DoorKeyValues): Promise<boolean>
   /** Hands the waiting scans in soon. */
   wake(): void
 }
@@ -29,10 +29,10 @@ export const scansAtOnce = 100
  */
 export async function decide(
   knowledge: Knowledge,
-  { link, waitMs }: { link: Link | undefined; waitMs: number },
+  { link, waitMs }: { link: DoorClusterLink | undefined; waitMs: number },
   request: ScanRequest,
   comers: Comers,
-): Promise<Verdict[]> {
+): Promise<DoorVerdict[]> {
   const { own } = knowledge
   const judgeAll = (isFresh: boolean) =>
     comers(isFresh).map((comer, n) =>

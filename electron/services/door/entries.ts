@@ -1,11 +1,11 @@
 import { isAction } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
-import type { DoorException, Entries, Verdict } from '#shared/door/contract'
+import type { DoorException, DoorEntries, DoorVerdict } from '#shared/door/contract'
 import { listedOrder } from '#shared/door/listed-order'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { keyspace } from '../../data/keyspace'
 import { editRecord, found } from '../../terminal/edit-record'
-import type { Served } from '../../terminal/routes'
+import type { DomainRoutes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
 import type { Orders } from '../orders'
 import type { DoneStep } from '../selling'
@@ -20,12 +20,12 @@ const { reentry, doorQuestion } = keyspace
 
 export function entriesRoutes(
   terminal: Uses<'connection' | 'replica' | 'auditLog'> & { door: Door; orders: Orders },
-): Pick<Served<'entries'>, 'of'> & Service<'entries', 'noShows' | 'setReentry' | 'setQuestion'> {
+): Pick<DomainRoutes<'entries'>, 'of'> & Service<'entries', 'noShows' | 'setReentry' | 'setQuestion'> {
   const { replica, door } = terminal
   const { list, looks } = door
   const onWritten = (revision: number) => replica.reached(revision).then(looks.wake)
 
-  function entriesOf(eventId: string, earlier: readonly DoorException[]): Entries {
+  function entriesOf(eventId: string, earlier: readonly DoorException[]): DoorEntries {
     const performance = list.performance(eventId)
     const types = [...(replica.state.inventories.get(eventId)?.ticketTypes.values() ?? [])]
     const names = new Map(
@@ -116,7 +116,7 @@ export async function scanForProgram(
   { list, decide }: Door,
   code: string,
   request: Omit<ScanRequest, 'how'>,
-): Promise<Verdict> {
+): Promise<DoorVerdict> {
   if (request.eventId) found(list.performance(request.eventId), 'event', request.eventId)
   const [verdict = { result: 'unreadable' }] = await decide(
     { ...request, how: 'program' },

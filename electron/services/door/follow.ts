@@ -9,11 +9,11 @@ import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { allOrders, type Orders, orderIdIn, orderIdsOf } from '../orders'
 import type { ListedEntry } from './list'
-import { doorVenueOf, type Performance } from './list/venue'
+import { doorVenueOf, type DoorPerformance } from './list/venue'
 import type { Door } from './offline-service'
 import { keyOf } from './own-scans'
 
-export interface FollowOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+export interface DoorFollowOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
   orders: Pick<Orders, 'partiesAt'>
   door: Door
 }
@@ -25,7 +25,7 @@ const sameClockMs = 60_000
 const ordersAtOnce = 200
 
 /** Keeps the door's list as the cluster has it, at every till: any of them may be the door when the network fails. */
-export function followCluster(options: FollowOptions): BackgroundJob {
+export function followCluster(options: DoorFollowOptions): BackgroundJob {
   const { connection, replica, terminalId, log, orders, door } = options
   const { list, own } = door
   const changed = new Set<string>()
@@ -103,7 +103,7 @@ export function followCluster(options: FollowOptions): BackgroundJob {
     list.orders = next
   }
 
-  function prefixesOf(performance: Performance): string[] {
+  function prefixesOf(performance: DoorPerformance): string[] {
     const { eventId, firstDay, lastDay } = performance
     const days = [-1, 0, 1].map(step => Math.min(lastDay, Math.max(firstDay, list.today() + step)))
     return [...new Set([...days.map(dayText), list.nightOf(performance)])].map(day =>

@@ -1,7 +1,7 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Orders } from '../orders'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 import { admitSale, entriesRoutes } from './entries'
 import { followCluster } from './follow'
 import { createLink } from './link'
@@ -12,7 +12,7 @@ export { type Door, type DoorOptions, openDoor } from './offline-service'
 
 /** Connects the door, which is an offline service, with the cluster. */
 export const doorCapability = capability({
-  start(terminal: Terminal & { door: Door; orders: Orders; selling: Selling }) {
+  start(terminal: Terminal & { door: Door; orders: Orders; selling: SellingService }) {
     const { door, selling, running, log } = terminal
     const link = createLink(terminal, door)
     door.connect(link)

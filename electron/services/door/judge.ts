@@ -1,18 +1,18 @@
-import type { DoorChoice, Verdict } from '#shared/door/contract'
-import { type DoorResult, insideSince, isInsideOn, noOrder, type Passage, type Way } from '#shared/door/entry'
+import type { DoorChoice, DoorVerdict } from '#shared/door/contract'
+import { type DoorResult, insideSince, isInsideOn, noOrder, type Passage, type PassageDirection } from '#shared/door/entry'
 import type { ListedTicket } from '#shared/door/listed-order'
 import { seatOf } from '#shared/halls/place-label'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { strayTicketId } from '../orders'
 import type { Comer } from './comers'
 import type { DoorList } from './list'
-import type { Performance } from './list/venue'
-import { keyOf, type OwnScans, type Scan } from './own-scans'
+import type { DoorPerformance } from './list/venue'
+import { keyOf, type OwnScans, type DoorScan } from './own-scans'
 
 /** What is asked of a door, and how that door is set. */
 export interface ScanRequest extends Pick<DoorChoice, 'eventId' | 'door'> {
   scanId: string
-  way: Way
+  way: PassageDirection
   how: 'scan' | 'name' | 'sale' | 'program'
   by: string | undefined
   despite?: DoorResult | undefined
@@ -23,12 +23,12 @@ export interface Knowledge {
   own: OwnScans
 }
 
-export interface Judged {
-  verdict: Verdict
+export interface ScanDecision {
+  verdict: DoorVerdict
   /** The entry that the verdict rests on. */
   key?: string
   /** What is recorded, if the person goes through. */
-  scan?: Scan
+  scan?: DoorScan
 }
 
 /** Decides about one person by what the door knows now. Changes nothing. */
@@ -37,11 +37,11 @@ export function judge(
   request: ScanRequest,
   comer: Comer,
   isFresh: boolean,
-): Judged {
+): ScanDecision {
   const { scanId, way, how, by, door } = request
   const { orderId = noOrder, holds, ticket, isUnlisted, isWithdrawn } = comer
   const { number, name, wasNeverPaid } = list.orders.get(orderId) ?? {}
-  const about: Omit<Verdict, 'result'> = {
+  const about: Omit<DoorVerdict, 'result'> = {
     number,
     name,
     seat: ticket,
@@ -66,7 +66,7 @@ export function judge(
   )
   if (awaited.length > 0) about.companions = awaited.map(({ ticketId }) => ticketId)
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)
-  const through: Verdict =
+  const through: DoorVerdict =
     way === 'in'
       ? { ...about, result: 'admitted', isUnlisted: performance && isUnlisted }
       : { ...about, result: 'out', isForGood }
@@ -114,7 +114,7 @@ export const strayId = ({ orderId = noOrder, holds, codeId }: Comer): string | u
   holds ? strayTicketId(orderId, holds) : codeId
 
 /** The entry of a barcode that was let in anyway before its list came. It stands for that ticket, unless the import has moved it there. */
-const enteredUnknown = ({ list, own }: Knowledge, served: readonly Performance[], { codeId }: Comer) =>
+const enteredUnknown = ({ list, own }: Knowledge, served: readonly DoorPerformance[], { codeId }: Comer) =>
   served
     .flatMap(one =>
       codeId ? { eventId: one.eventId, day: list.nightOf(one), orderId: noOrder, ticketId: codeId } : [],
@@ -122,7 +122,7 @@ const enteredUnknown = ({ list, own }: Knowledge, served: readonly Performance[]
     .find(entry => own.passagesOf(keyOf(entry)).length > 0)
 
 /** Why somebody has no ticket for this door. Nobody is sent on to a performance that would turn them away. */
-function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: Comer): Verdict {
+function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: Comer): DoorVerdict {
   if (!holds) return { result: flaw ?? 'unreadable' }
   const performance = list.performance(holds.eventId)
   // A reservation can still be paid before its own night.
@@ -141,17 +141,17 @@ function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: 
   }
 }
 
-interface Case {
+interface ScanContext {
   list: DoorList
   request: ScanRequest
   comer: Comer
-  performance: Performance
+  performance: DoorPerformance
   passages: readonly Passage[]
   isFresh: boolean
 }
 
 /** Whoever is inside may leave, whatever has become of the ticket. */
-function objectionToLeaving({ list, comer, performance, passages, isFresh }: Case): Verdict | undefined {
+function objectionToLeaving({ list, comer, performance, passages, isFresh }: ScanContext): DoorVerdict | undefined {
   const isValid = !comer.flaw && !list.isOff(performance)
   if (isValid && !performance.allowsReentry) return { result: 'no-reentry' }
   const order = list.orders.get(comer.orderId ?? noOrder)
@@ -171,7 +171,7 @@ function objectionToEntering({
   performance,
   passages,
   isFresh,
-}: Case): Verdict | undefined {
+}: ScanContext): DoorVerdict | undefined {
   const { ticket, flaw, doubt } = comer
   const since = insideSince(passages)
   if (performance.isCancelled) return { result: 'cancelled' }

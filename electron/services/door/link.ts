@@ -7,9 +7,9 @@ import { get, put, unchanged, valueAt } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { orderIn, orderKey, ordersWithOldCode } from '../orders'
-import { type Link, type Read, scansAtOnce } from './decide'
+import { type DoorClusterLink, type DoorKeyValues, scansAtOnce } from './decide'
 import type { Knowledge } from './judge'
-import { keyOf, type Scan } from './own-scans'
+import { keyOf, type DoorScan } from './own-scans'
 
 const { entry } = keyspace
 /** A till's heartbeat is confirmed every two seconds. */
@@ -19,10 +19,10 @@ const silentAfterMs = 5_000
 export function createLink(
   terminal: Uses<'connection' | 'replica' | 'clock' | 'log'>,
   { list, own }: Knowledge,
-): Link & { handingIn: BackgroundJob } {
+): DoorClusterLink & { handingIn: BackgroundJob } {
   const { connection, replica } = terminal
 
-  async function refresh(orderIds: readonly string[], keys: readonly string[]): Promise<Read> {
+  async function refresh(orderIds: readonly string[], keys: readonly string[]): Promise<DoorKeyValues> {
     const read = await readKeys(connection, [...orderIds.map(orderKey), ...keys])
     for (const orderId of new Set(orderIds)) {
       const order = orderIn(read.get(orderKey(orderId)))
@@ -33,7 +33,7 @@ export function createLink(
     return read
   }
 
-  async function write(scans: readonly Scan[], read: Read): Promise<boolean> {
+  async function write(scans: readonly DoorScan[], read: DoorKeyValues): Promise<boolean> {
     const values = new Map<string, ReturnType<typeof entry.read>>()
     for (const scan of scans) {
       const key = keyOf(scan)
@@ -52,7 +52,7 @@ export function createLink(
   }
 
   /** The scan with what its order says by now. A ticket that was newer than the list gets its true id. */
-  function inHindsight(scan: Scan): Scan {
+  function inHindsight(scan: DoorScan): DoorScan {
     const { eventId, orderId, ticketId, paper, passage } = scan
     if (orderId === noOrder)
       return {
@@ -67,13 +67,13 @@ export function createLink(
   }
 
   /** An entry that this release must not change holds up only its own scans. */
-  function isWritable(scan: Scan, read: Read): boolean {
+  function isWritable(scan: DoorScan, read: DoorKeyValues): boolean {
     const kv = read.get(keyOf(scan))
     const decoded = kv && entry.decode(kv.value)
     return !decoded || (decoded.ok && !decoded.readOnly)
   }
 
-  async function handIn(waiting: readonly Scan[], signal: AbortSignal): Promise<void> {
+  async function handIn(waiting: readonly DoorScan[], signal: AbortSignal): Promise<void> {
     await refresh(
       waiting.map(({ orderId, strayOf }) => strayOf ?? orderId),
       [],

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 
 const everyMs = 1_000
 
-export type Looks = ReturnType<typeof createLooks>
+export type DoorPollers = ReturnType<typeof createLooks>
 
 /** Feeds that look once a second, and not at each scan: a look adds up all tickets. */
 export function createLooks() {

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { backgroundJob } from '../../cluster/background-job'
 import type { OfflineServiceRoutes, OwnFiles } from '../../terminal/offline-service'
-import { decide, type Link } from './decide'
+import { decide, type DoorClusterLink } from './decide'
 import { DoorList } from './list'
 import { readList, writeList } from './list/file'
 import { createLooks } from './looks'
@@ -12,7 +12,7 @@ import { type DoorParts, doorRoutes } from './routes'
 /** This till's door. It opens from the disk, and uses the cluster while there is one. */
 export interface Door extends DoorParts {
   routes: OfflineServiceRoutes<'door'>
-  connect(link: Link | undefined): void
+  connect(link: DoorClusterLink | undefined): void
   /** Writes the list to the disk. A failure goes to the log. */
   save(): Promise<void>
 }
@@ -49,7 +49,7 @@ export async function openDoor(options: DoorOptions): Promise<Door> {
       onChange: looks.wake,
     }),
   )
-  let link: Link | undefined
+  let link: DoorClusterLink | undefined
   let saving = Promise.resolve()
   let savedAtMs = list.whole?.atMs ?? 0
   list.isChanged = false

@@ -1,5 +1,5 @@
 import { type Passage, passagesThatCount, withPassages } from '#shared/door/entry'
-import type { Paper } from '#shared/door/listed-order'
+import type { TicketIssue } from '#shared/door/listed-order'
 import { keyspace } from '../../data/keyspace'
 import { cutTornLine, type JournalFile, linesOf, openJournalFile } from '../../platform/files/journal-file'
 import { writeWhole } from '../../platform/files/write-whole'
@@ -7,24 +7,24 @@ import type { Uses } from '../../terminal/uses'
 import type { DoorList } from './list'
 
 /** A passage at this door, and the entry that it belongs to. */
-export interface Scan {
+export interface DoorScan {
   eventId: string
   day: string
   orderId: string
   ticketId: string
   /** Absent for somebody who was found by name. */
-  paper?: Paper | undefined
+  paper?: TicketIssue | undefined
   /** The order of a ticket for another performance, which the list may not have. */
   strayOf?: string | undefined
   passage: Passage
 }
 
-export const keyOf = ({ eventId, day, orderId, ticketId }: Omit<Scan, 'passage'>): string =>
+export const keyOf = ({ eventId, day, orderId, ticketId }: Omit<DoorScan, 'passage'>): string =>
   keyspace.entry.key(eventId, day, orderId, ticketId)
 
 /** `deciding`: the usher has not seen its colour yet, so it can still be `withdrawn`. */
 type ScanStatus = 'deciding' | 'waiting' | 'handed-in' | 'withdrawn'
-type Line = { v: 1; scan: Scan; is: ScanStatus }
+type ScanLogLine = { v: 1; scan: DoorScan; is: ScanStatus }
 
 const keptForMs = 3 * 86_400_000
 
@@ -32,13 +32,13 @@ export type OwnScans = Awaited<ReturnType<typeof openOwnScans>>
 
 /** This door's scans, in memory and in a journal. A disk that fails stops nobody at the door. */
 export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'log'>) {
-  const lines = new Map<string, Line>()
+  const lines = new Map<string, ScanLogLine>()
   const byEntry = new Map<string, Passage[]>()
-  let file: Promise<JournalFile<Line>> | undefined
+  let file: Promise<JournalFile<ScanLogLine>> | undefined
   const complain = (err: unknown) =>
     log.error({ 'event.action': 'door-scans-not-kept', err }, 'could not save the door scans to disk')
 
-  function remember(line: Line): void {
+  function remember(line: ScanLogLine): void {
     const { passage } = line.scan
     const before = lines.get(passage.scanId)?.scan
     if (before)
@@ -50,7 +50,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
 
   await cutTornLine(path, log).catch(complain)
   let hasOld = false
-  for await (const line of linesOf<Line>(path, log)) {
+  for await (const line of linesOf<ScanLogLine>(path, log)) {
     const isOld = line.is === 'handed-in' && Date.parse(line.scan.passage.at) < list.now() - keptForMs
     hasOld ||= isOld
     remember({ ...line, is: isOld ? 'withdrawn' : line.is === 'deciding' ? 'waiting' : line.is })
@@ -62,12 +62,12 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
 
   return {
     /** Counts at once. @returns when the journal has it, and for new scans when the disk has */
-    async note(scans: readonly Scan[], is: ScanStatus): Promise<void> {
-      const noted = scans.map((scan): Line => ({ v: 1, scan, is }))
+    async note(scans: readonly DoorScan[], is: ScanStatus): Promise<void> {
+      const noted = scans.map((scan): ScanLogLine => ({ v: 1, scan, is }))
       if (noted.length === 0) return
       noted.forEach(remember)
       try {
-        file ??= openJournalFile<Line>(path).catch((error: unknown) => {
+        file ??= openJournalFile<ScanLogLine>(path).catch((error: unknown) => {
           file = undefined
           throw error
         })
@@ -78,7 +78,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
         complain(error)
       }
     },
-    that: (are: ScanStatus): Scan[] =>
+    that: (are: ScanStatus): DoorScan[] =>
       [...lines.values()].filter(({ is }) => is === are).map(({ scan }) => scan),
     /** An entry's passages that count: those on the list, and this door's own. */
     passagesOf(key: string): Passage[] {

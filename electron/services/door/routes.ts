@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { DoorNotice, DoorState, Verdict } from '#shared/door/contract'
+import type { DoorNotice, DoorState, DoorVerdict } from '#shared/door/contract'
 import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
@@ -7,17 +7,17 @@ import { found } from '../../terminal/edit-record'
 import type { OfflineServiceRoutes } from '../../terminal/offline-service'
 import { byCode, byName, type Comers, isOldCode } from './comers'
 import type { Knowledge, ScanRequest } from './judge'
-import type { Performance } from './list/venue'
-import type { Looks } from './looks'
+import type { DoorPerformance } from './list/venue'
+import type { DoorPollers } from './looks'
 import type { KeptPost } from './post'
 import { takeBack } from './take-back'
 import { doorsOf, findParties, headsAt, tallyOf } from './views'
 
 export interface DoorParts extends Knowledge {
   post: KeptPost
-  looks: Looks
+  looks: DoorPollers
   isAlone(): boolean
-  decide(request: ScanRequest, comers: Comers): Promise<Verdict[]>
+  decide(request: ScanRequest, comers: Comers): Promise<DoorVerdict[]>
 }
 
 export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
@@ -50,7 +50,7 @@ export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
     const hosting = choice ? list.hosting(choice.eventId) : []
     const chosen = list.performance(choice?.eventId)
     const near = list.near()
-    const awayMs = ({ start }: Performance) => Math.abs(Date.parse(start) - list.now())
+    const awayMs = ({ start }: DoorPerformance) => Math.abs(Date.parse(start) - list.now())
     return {
       choice,
       performances: near.map(one => ({

@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { readNow } from '../../data/warehouse/read-now'
 import { buyingAt, holdSeats, sellSeats } from '../../tools/testing/buying'
 import { bringToTonight } from '../../tools/testing/door'
-import { doorVenueForEachTest, type Sold } from '../../tools/testing/door-venue'
+import { doorVenueForEachTest, type DoorTestSale } from '../../tools/testing/door-venue'
 import { cash, type TestTerminal } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 import { tallyOf } from './views'
@@ -59,7 +59,7 @@ it('finds a party by three letters or a seat, lets a part of it in, and forgets 
   await till.caughtUp()
   await door.following.look()
   const find = async (text: string) => (await door.routes.find({ text })).parties
-  const admit = async ({ orderId }: Sold, ...ticketIds: string[]) =>
+  const admit = async ({ orderId }: DoorTestSale, ...ticketIds: string[]) =>
     (await door.routes.admit({ scanId: newId(), way: 'in', orderId, eventId, ticketIds })).verdicts.map(
       ({ result }) => result,
     )

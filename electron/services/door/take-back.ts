@@ -1,6 +1,6 @@
 import { found } from '../../terminal/edit-record'
 import type { Knowledge } from './judge'
-import { keyOf, type Scan } from './own-scans'
+import { keyOf, type DoorScan } from './own-scans'
 
 /**
  * Notes that the people of one scan did not go through after all. An entry only grows, so this is one more passage for
@@ -17,13 +17,13 @@ export async function takeBack(
     ({ passage }) => !passage.takesBack && passage.scanId.startsWith(`${scanId}.`),
   )
   found(mistaken[0], 'record', scanId)
-  const isOvertaken = ({ passage, ...entry }: Scan) =>
+  const isOvertaken = ({ passage, ...entry }: DoorScan) =>
     own
       .passagesOf(keyOf(entry))
       .some(({ way, at }) => way !== passage.way && Date.parse(at) > Date.parse(passage.at))
   if (mistaken.some(isOvertaken)) return false
   const corrections = mistaken.map(
-    ({ passage, ...entry }): Scan => ({
+    ({ passage, ...entry }): DoorScan => ({
       ...entry,
       passage: {
         ...passage,

@@ -1,6 +1,6 @@
 import { joined, searchText, seeker } from '#shared/base/folded'
 import { bySurname } from '#shared/customers/surname'
-import type { DoorException, DoorParty, Tally, Verdict } from '#shared/door/contract'
+import type { DoorException, DoorParty, DoorTally, DoorVerdict } from '#shared/door/contract'
 import {
   arrivalIn,
   exceptionsIn,
@@ -18,7 +18,7 @@ import { isTypedNumber } from '#shared/orders/numbers'
 import { keyspace } from '../../data/keyspace'
 import { type Knowledge, strayId } from './judge'
 import type { DoorList, ListedEntry } from './list'
-import type { Performance } from './list/venue'
+import type { DoorPerformance } from './list/venue'
 import { keyOf } from './own-scans'
 
 const partiesShown = 20
@@ -27,7 +27,7 @@ const fewestLetters = 3
 export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: { eventId: string }): ListedTicket[] =>
   tickets.filter(ticket => ticket.eventId === eventId && !ticket.gone)
 
-export function tallyOf({ list, own }: Knowledge, performances: readonly Performance[]): Tally {
+export function tallyOf({ list, own }: Knowledge, performances: readonly DoorPerformance[]): DoorTally {
   const tally = { sold: 0, came: 0, inside: 0 }
   function count(passages: readonly Passage[], cameUnscanned: boolean): void {
     tally.sold++
@@ -59,7 +59,7 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
 const isVoidedManualTicket = (order: ListedOrder | undefined): boolean => order?.blank?.isVoid === true
 
 /** The people in the house: all who were let in today, whatever their tickets were, and have not gone out. */
-export function headsAt({ list, own }: Knowledge, performances: readonly Performance[]): number {
+export function headsAt({ list, own }: Knowledge, performances: readonly DoorPerformance[]): number {
   let heads = 0
   for (const performance of performances) {
     const { eventId } = performance
@@ -82,7 +82,7 @@ export function headsAt({ list, own }: Knowledge, performances: readonly Perform
 }
 
 /** The doors that a performance's tickets name. */
-export function doorsOf(list: DoorList, performance: Performance): string[] {
+export function doorsOf(list: DoorList, performance: DoorPerformance): string[] {
   const doors = new Set<string>()
   for (const order of list.orders.values())
     for (const { door } of ticketsAt(order, performance)) if (door) doors.add(door)
@@ -92,7 +92,7 @@ export function doorsOf(list: DoorList, performance: Performance): string[] {
 /** @param isAlsoCode the text is an old barcode too, and finds its order */
 export function findParties(
   { list, own }: Knowledge,
-  performances: readonly Performance[],
+  performances: readonly DoorPerformance[],
   text: string,
   isAlsoCode = false,
 ) {
@@ -110,10 +110,10 @@ export function findParties(
         ? seeks(searchText(name))
         : typed && name.split(' ').map(joined).includes(typed)))
   const isSeat = seeksSeat(text)
-  const passagesOf = (orderId: string, performance: Performance, ticket: ListedTicket) =>
+  const passagesOf = (orderId: string, performance: DoorPerformance, ticket: ListedTicket) =>
     own.passagesOf(keyOf({ ...ticket, day: list.nightOf(performance, ticket.ticketType), orderId }))
   /** Those that admit, and any other on which somebody is inside, who can so be let out. */
-  function ticketsOf(order: ListedOrder, performance: Performance): ListedTicket[] {
+  function ticketsOf(order: ListedOrder, performance: DoorPerformance): ListedTicket[] {
     const valid = [
       ...ticketsAt(order, performance),
       ...(list.cameUnscanned(order, performance) ? standIn(order) : []),
@@ -125,7 +125,7 @@ export function findParties(
       ? [...valid, ...gone].filter(isInside)
       : [...valid, ...gone.filter(isInside)]
   }
-  const isInUnscanned = (order: ListedOrder, performance: Performance) =>
+  const isInUnscanned = (order: ListedOrder, performance: DoorPerformance) =>
     list.cameUnscanned(order, performance) &&
     [...order.tickets, ...standIn(order)].every(
       ticket => passagesOf(order.orderId, performance, ticket).length === 0,
@@ -174,7 +174,7 @@ export function findParties(
     return [...list.orders.values()]
       .filter(order => (order.tickets.some(isFor) || isClash(order)) && isNamed(order))
       .map(
-        ({ name, number }): Verdict => ({
+        ({ name, number }): DoorVerdict => ({
           result: isCancelled ? 'cancelled' : 'postponed',
           name,
           number,
@@ -197,7 +197,7 @@ export function findParties(
 /** Those of an order who are inside on a ticket for another performance, so that they can be let out by name. */
 function straysOf(
   { list, own }: Knowledge,
-  performances: readonly Performance[],
+  performances: readonly DoorPerformance[],
   order: ListedOrder,
 ): DoorParty[] {
   const inside = [...order.tickets.filter(({ gone }) => !gone), ...goneTickets(order)].flatMap(ticket => {

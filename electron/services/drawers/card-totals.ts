@@ -3,17 +3,17 @@ import type { Count, Shift } from '#shared/drawers/shift'
 import type { Uses } from '../../terminal/uses'
 import { readSince } from './records'
 
-type Reading = Uses<'connection' | 'replica'>
+type CardTotalDependencies = Uses<'connection' | 'replica'>
 
-type CardSums = Record<'dayMinor' | 'shiftMinor', number>
-const noCards: CardSums = { dayMinor: 0, shiftMinor: 0 }
+type CardTotals = Record<'dayMinor' | 'shiftMinor', number>
+const noCards: CardTotals = { dayMinor: 0, shiftMinor: 0 }
 
 /** What each till took by card on the shift's day, and in the shift. A correction counts where and when the payment was taken. */
 export async function cardsByTill(
-  { connection, replica }: Reading,
+  { connection, replica }: CardTotalDependencies,
   { day, currency, number }: Shift,
   until?: string,
-): Promise<Map<string, CardSums>> {
+): Promise<Map<string, CardTotals>> {
   const posted = await readSince(connection, [...replica.state.terminals.keys()], day)
   const isEarly = ({ at }: { at?: string | undefined }) =>
     !until || !at || Date.parse(at) <= Date.parse(until)
@@ -27,8 +27,8 @@ export async function cardsByTill(
   const counted = posted.filter(entry =>
     entry.posting.corrects ? paidEarly.has(entry.orderId) && isEarly(entry.posting.corrects) : isEarly(entry),
   )
-  const sums = new Map<string, CardSums>()
-  function add(till: string, part: keyof CardSums, minor: number) {
+  const sums = new Map<string, CardTotals>()
+  function add(till: string, part: keyof CardTotals, minor: number) {
     const own = sums.get(till) ?? noCards
     sums.set(till, { ...own, [part]: own[part] + minor })
   }
@@ -46,7 +46,7 @@ export async function cardsByTill(
 }
 
 /** The shift with what its last count should have found at each card machine, by the books as they are now. */
-export async function withCardsExpected(reading: Reading, shift: Shift): Promise<Shift> {
+export async function withCardsExpected(reading: CardTotalDependencies, shift: Shift): Promise<Shift> {
   const count = shift.counts.at(-1)
   if (!count?.cardMachines?.length) return shift
   const cards = await cardsByTill(reading, shift, count.at)

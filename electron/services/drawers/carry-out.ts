@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import type { Compare, KeyValue, Op } from '../../cluster/etcd/model'
@@ -28,7 +28,7 @@ type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | '
 }
 
 /** A step's audit record, what it writes beside the cash book, and its result. The subject defaults to the drawer. */
-export type Planned<Result> = Action & { drawer: number; subject?: string; also?: Op[]; result: Result }
+export type PlannedDrawerStep<Result> = AuditAction & { drawer: number; subject?: string; also?: Op[]; result: Result }
 
 /** A step that takes a tray out of a busy till must hit a moment between two sales. */
 const planTries = 30
@@ -43,7 +43,7 @@ export async function carryOut<Result>(
   options: StepOptions,
   by: Actor,
   operationId: string,
-  plan: (cash: CashBook, revision: number) => Planned<Result> | Promise<Planned<Result>>,
+  plan: (cash: CashBook, revision: number) => PlannedDrawerStep<Result> | Promise<PlannedDrawerStep<Result>>,
 ): Promise<Result | undefined> {
   const { auditLog, given } = options
   for (let tries = 0; tries < planTries; tries++) {

@@ -2,10 +2,10 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Movement } from '#shared/drawers/movement'
 import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import type { Sequences, Series } from '../../data/keyspace'
+import type { Sequences, DrawerNumberSeries } from '../../data/keyspace'
 
 /** Who does a step, where and when. */
-export interface Occasion {
+export interface CashBookContext {
   by: string
   terminalId: string
   at: string
@@ -14,7 +14,7 @@ export interface Occasion {
   version: string | undefined
 }
 
-type Moved = Pick<
+type MovementDetails = Pick<
   Movement,
   'kind' | 'drawer' | 'currency' | 'amountMinor' | 'reason' | 'corrects' | 'reverses' | 'witness' | 'takenAt'
 >
@@ -27,10 +27,10 @@ export class CashBook {
   readonly movements: Movement[] = []
 
   constructor(
-    readonly now: Occasion,
+    readonly now: CashBookContext,
     readonly drawers: Map<number, Drawer>,
     readonly allSequences: Map<string, Sequences>,
-    readonly series: Series,
+    readonly series: DrawerNumberSeries,
   ) {}
 
   drawer(number: number): Drawer {
@@ -87,7 +87,7 @@ export class CashBook {
 
   /** Records a movement. One that concerns a tray stands on the business day of the tray's shift. */
   move(
-    moved: Moved,
+    moved: MovementDetails,
     { from, to, day }: { from?: Shift | undefined; to?: Shift | undefined; day: string },
   ): Movement {
     const { by, at, terminalId, version } = this.now

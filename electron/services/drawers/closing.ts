@@ -2,7 +2,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { type PrintedNumbers, tillSeries, venueSeries } from '#shared/drawers/paper-numbers'
 import { type Closing, cardDaysOf, reportOf } from '#shared/drawers/report'
-import { type CashSums, lastStint, markOf, type Shift, safe } from '#shared/drawers/shift'
+import { type CashTotals, lastStint, markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { put } from '../../cluster/etcd/txn'
 import { aloneKey, closingHash, closingKey, keyspace } from '../../data/keyspace'
@@ -14,12 +14,12 @@ import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 import { readDays, readRecords } from './records'
 import { safeCountsOf } from './safe-counts'
 import { requireReach } from './shifts'
 
-export type Closings = Service<'drawers', 'close' | 'approve' | 'approveAlone' | 'closing' | 'days', Staff>
+export type Closings = Service<'drawers', 'close' | 'approve' | 'approveAlone' | 'closing' | 'days', DrawerOperator>
 
 /** Closes shifts, and reads the closed ones. */
 export function createClosings(options: DrawerOptions): Closings {
@@ -150,9 +150,9 @@ function lastNumbersOf(
 export function handOver(
   cash: CashBook,
   shift: Shift,
-  counted: CashSums,
+  counted: CashTotals,
   restMinor: number | undefined,
-): CashSums {
+): CashTotals {
   if (shift.drawer === safe) return counted
   const { drawer, day, float, currency: own } = shift
   const rest = { [own]: Math.min(restMinor ?? float[own] ?? 0, counted[own] ?? 0) }

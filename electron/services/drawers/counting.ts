@@ -20,15 +20,15 @@ import { carryOut } from './carry-out'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
 import { readLooseCash, readPostedOutside } from './loose-cash'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 import { mayOweMoney, readRecords } from './records'
 import { requireReach } from './shifts'
 
 export interface Counting
-  extends Service<'drawers', 'interim' | 'toCount' | 'activity' | 'spotCount', Staff> {
+  extends Service<'drawers', 'interim' | 'toCount' | 'activity' | 'spotCount', DrawerOperator> {
   /** @param typed when the count was typed, if that was earlier */
   record(
-    by: Staff,
+    by: DrawerOperator,
     step: Input<'drawers', 'count'>,
     typed?: Pick<Count, 'at' | 'wasProvisional'>,
   ): Promise<void>

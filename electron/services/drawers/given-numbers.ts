@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbers'
+import { highest, type LastDrawerNumbers, noNumbers } from '#shared/drawers/last-numbers'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { unchanged } from '../../cluster/etcd/txn'
 import { keyspace, noSeries, seriesKey } from '../../data/keyspace'
 import { keptOf } from '../../data/replica'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { skipping } from './skipping'
 
@@ -14,9 +14,9 @@ import { skipping } from './skipping'
  */
 export interface GivenNumbers {
   /** Whether this till knows of numbers that come after these. */
-  isAheadOf(numbers: LastNumbers): boolean
+  isAheadOf(numbers: LastDrawerNumbers): boolean
   /** Resolves once these numbers are on disk, or the failure is logged. */
-  note(numbers: LastNumbers): Promise<void>
+  note(numbers: LastDrawerNumbers): Promise<void>
   /**
    * Moves the venue's series past the numbers that the cluster has lost. The audit record explains the gap.
    * @throws ClusterFailure
@@ -26,10 +26,10 @@ export interface GivenNumbers {
   follow(): BackgroundJob
 }
 
-const isAhead = (one: LastNumbers, other: LastNumbers) =>
+const isAhead = (one: LastDrawerNumbers, other: LastDrawerNumbers) =>
   !isDeepStrictEqual(highest(one, other), highest(other))
 
-export async function openGivenNumbers(options: TerminalParts, kept: Kept<LastNumbers>) {
+export async function openGivenNumbers(options: TerminalParts, kept: PersistedValue<LastDrawerNumbers>) {
   const { connection, replica, auditLog, terminalId, log } = options
   let known = (await kept.read()) ?? noNumbers
   let written = Promise.resolve()

@@ -1,6 +1,6 @@
 import { keptIn } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
-import type { Settings } from '../settings'
+import type { SettingsService } from '../settings'
 import type { Pins } from '../users'
 import { drawerRoutes } from './routes'
 import { createDrawers } from './service'
@@ -14,7 +14,7 @@ export { createSettlements, type Settlements } from './settlements'
 
 export const drawersCapability = capability({
   alsoIn: ['training', 'hosted'],
-  async start(terminal: Terminal & { settings: Settings; pins: Pins }) {
+  async start(terminal: Terminal & { settings: SettingsService; pins: Pins }) {
     const { provisionalCounts, givenNumbers } = keptIn(terminal.ownDir)
     const drawers = await createDrawers({
       ...terminal,

@@ -7,7 +7,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { carryOut } from './carry-out'
 import { movementDetail } from './movements'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 import { readDays, readSince } from './records'
 import { requireReach } from './shifts'
 
@@ -23,7 +23,7 @@ export async function readLooseCash(connection: Connection, shift: Shift, revisi
   return looseCashOf(await readPostedOutside(connection, shift), moved.map(keyspace.movement.read))
 }
 
-export const createLooseCash = (options: DrawerOptions): Service<'drawers', 'takeIn', Staff> => ({
+export const createLooseCash = (options: DrawerOptions): Service<'drawers', 'takeIn', DrawerOperator> => ({
   takeIn: (by, { operationId, shift: mark, till, currency, amountMinor }) =>
     carryOut(options, by, operationId, async (cash, revision) => {
       const shift = cash.shift(mark)

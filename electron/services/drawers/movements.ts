@@ -7,7 +7,7 @@ import {
   movement as movementShape,
   movementWays,
   roleToReverse,
-  type Witness,
+  type MovementWitness,
 } from '#shared/drawers/movement'
 import { reportOf } from '#shared/drawers/report'
 import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
@@ -22,7 +22,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { found } from '../../terminal/edit-record'
 import { reaches } from '../../terminal/format-version'
 import { carryOut } from './carry-out'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 import { readDays, readRecords } from './records'
 
 export interface Witnesses {
@@ -35,7 +35,7 @@ export async function requireWitness(
   { replica, witnesses }: Pick<DrawerOptions, 'replica'> & { witnesses: Witnesses },
   by: Actor,
   amountMinor: number,
-  witness: Witness | undefined,
+  witness: MovementWitness | undefined,
 ): Promise<void> {
   const { witnessFromMinor } = drawerRulesOf(replica.state)
   const needsWitness = witnessFromMinor !== null && amountMinor >= witnessFromMinor
@@ -51,7 +51,7 @@ export function movementDetail({ number, day, kind, amountMinor, currency, from,
 /** Records cash that moves without a sale. One transaction changes both drawers, so no cent is ever between them. */
 export function createMovements(
   options: DrawerOptions & { witnesses: Witnesses },
-): Service<'drawers', 'move' | 'reverse', Staff> {
+): Service<'drawers', 'move' | 'reverse', DrawerOperator> {
   const { connection, replica, terminalId, tell } = options
   return {
     async move(by, { operationId, shift: mark, witness, unlessShort, isAlone, ...moved }) {

@@ -9,7 +9,7 @@ export interface DrawerOptions extends TerminalParts {
   tell(done: DrawerDone | undefined): void
 }
 
-export interface Staff {
+export interface DrawerOperator {
   username: string
   role: Role
 }

@@ -2,7 +2,7 @@ import { tillName } from '#shared/backups/awaited'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import {
-  type PaperSeries,
+  type DocumentSeries,
   printedNumber,
   tillSeries,
   venueSeries,
@@ -12,10 +12,10 @@ import { coded } from '#shared/languages/coded'
 import { unchanged } from '../../cluster/etcd/txn'
 import { keyspace, noSeries, seriesKey } from '../../data/keyspace'
 import { absentTills, ownPaperDue, papersDue } from '../../terminal/absent-tills'
-import type { Entry } from '../../terminal/audit-log'
+import type { AuditLogEntry } from '../../terminal/audit-log'
 import { editTries } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 import { daysInDoubt, skipping } from './skipping'
 
 /** The names of the tills whose last numbers the screens ask for. */
@@ -37,7 +37,7 @@ export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
  */
 export function createPaperNumbers(
   options: DrawerOptions,
-): Service<'drawers', 'lastNumbers' | 'goOnAfter', Staff> {
+): Service<'drawers', 'lastNumbers' | 'goOnAfter', DrawerOperator> {
   const { connection, auditLog, given } = options
 
   async function readInTurn() {
@@ -62,7 +62,7 @@ export function createPaperNumbers(
           const { series, known, asRead } = await readInTurn()
           const gap = { lastShift: series.lastShift, days: await daysInDoubt(options) }
           const paper = { ...known, ...numbers }
-          const isHigher = (name: PaperSeries) => paper[name] > known[name]
+          const isHigher = (name: DocumentSeries) => paper[name] > known[name]
           const upTo = tillSeries
             .filter(isHigher)
             .map(name => printedNumber(options.terminalId, name, paper[name]))
@@ -79,7 +79,7 @@ export function createPaperNumbers(
           const { lastOrder, lastReceipt, lastInvoice } = paper
           const own = { lastOrder, lastReceipt, lastInvoice }
           const skipped = skipsVenue ? [await skipping(options, actor, series, paper)] : []
-          const entries: [Entry, ...Entry[]] = [
+          const entries: [AuditLogEntry, ...AuditLogEntry[]] = [
             { actor, action: 'paper-numbers-entered', subject: seriesKey, detail: { numbers: paper } },
             ...skipped.map(({ entry }) => entry),
           ]

@@ -4,7 +4,7 @@ import type { ProvisionalCount } from '#shared/drawers/contract'
 import { markOf } from '#shared/drawers/shift'
 import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { drawerKey } from '../../data/keyspace'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import type { Closings } from './closing'
 import type { Counting } from './counting'
 import type { DrawerOptions } from './options'
@@ -21,7 +21,7 @@ export interface ProvisionalCounts {
 }
 
 interface ProvisionalOptions extends DrawerOptions {
-  kept: Kept<ProvisionalCount[]>
+  kept: PersistedValue<ProvisionalCount[]>
   counting: Counting
   closings: Closings
   onChange(): void

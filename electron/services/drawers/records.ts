@@ -1,6 +1,6 @@
 import { detailOf, isAction } from '#shared/contract/actions'
 import { movedInto } from '#shared/drawers/movement'
-import type { Posted, ShiftRecords } from '#shared/drawers/report'
+import type { OrderPosting, ShiftRecords } from '#shared/drawers/report'
 import type { Shift, Stint } from '#shared/drawers/shift'
 import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { type Aggregate, type AuditRecord, keyspace, prefixEnd } from '../../data/keyspace'
@@ -41,8 +41,8 @@ export async function readRecords(
 }
 
 /** The postings of these tills from a business day on, whatever their shift. Reads each trail backwards to that day. */
-export async function readSince(connection: Connection, tills: string[], day: string): Promise<Posted[]> {
-  const posted: Posted[] = []
+export async function readSince(connection: Connection, tills: string[], day: string): Promise<OrderPosting[]> {
+  const posted: OrderPosting[] = []
   for (const terminalId of tills) {
     const kv = await connection.get(keyspace.ledger.key(terminalId))
     for (let to = kv ? keyspace.ledger.read(kv).lastAudit : 0; to > 0; to -= backwardsPageSize) {
@@ -82,7 +82,7 @@ export async function readRange(connection: Connection, from: string, to: string
   return kvs
 }
 
-function postedIn(record: AuditRecord): Posted[] {
+function postedIn(record: AuditRecord): OrderPosting[] {
   const { posting, terminalId, subject, detail, hash } = record
   const { actor, action, at } = posting?.origin ?? record
   const orderId = orderIdIn(subject)

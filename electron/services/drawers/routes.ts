@@ -1,6 +1,6 @@
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
-import { onceSwitchedOn, type Settings } from '../settings'
+import { onceSwitchedOn, type SettingsService } from '../settings'
 import type { Drawers } from './service'
 
 export const drawerRoutes = ({
@@ -8,7 +8,7 @@ export const drawerRoutes = ({
   settings,
 }: {
   drawers: Drawers
-  settings: Settings
+  settings: SettingsService
 }): Routes<'drawers'> => ({
   drawers: {
     ...drawers,

@@ -7,14 +7,14 @@ import { readRange } from './records'
 
 const { closing } = keyspace
 const closingsAtOnce = 30
-type Options = Pick<DrawerOptions, 'connection' | 'replica'>
+type SafeCountDependencies = Pick<DrawerOptions, 'connection' | 'replica'>
 
 /**
  * The safe's Z reports that were made on these business days. Its shift lasts for days, and is stored under the first.
  * @param begunThen the closed shifts that began on these days
  */
 export async function safeCountsOf(
-  options: Options,
+  options: SafeCountDependencies,
   { from, until }: { from: string; until: string },
   begunThen: readonly Closing[],
 ): Promise<{ day: string; closing: Closing }[]> {
@@ -26,7 +26,7 @@ export async function safeCountsOf(
 const isOfSafe = ({ shift }: Closing) => shift.drawer === safe
 
 /** The safe's last shift that began before `day`, if it is closed. */
-async function lastBegunBefore({ connection, replica }: Options, day: string): Promise<Closing[]> {
+async function lastBegunBefore({ connection, replica }: SafeCountDependencies, day: string): Promise<Closing[]> {
   const drawer = replica.state.drawers.get(drawerKey(safe))
   if (!drawer || (drawer.shift && drawer.shift.day < day)) return []
   let end = closing.prefix(day)

@@ -2,16 +2,16 @@ import { isDeepStrictEqual } from 'node:util'
 import { isGivenUp } from '#shared/backups/awaited'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import type { DrawersState, ProvisionalCount } from '#shared/drawers/contract'
-import type { LastNumbers } from '#shared/drawers/last-numbers'
+import type { LastDrawerNumbers } from '#shared/drawers/last-numbers'
 import { markOf, safe, tillOf, usualRules } from '#shared/drawers/shift'
 import { coded } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/etcd/model'
 import { drawerKey, keyspace, seriesKey } from '../../data/keyspace'
-import { drawerRulesOf, keptOf, type Told, toldState, venueCurrency } from '../../data/replica'
+import { drawerRulesOf, keptOf, type ObservableState, toldState, venueCurrency } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editRecord } from '../../terminal/edit-record'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { venueToday } from '../../terminal/venue-day'
 import { createClosings } from './closing'
@@ -21,14 +21,14 @@ import { markedIfRestored } from './from-backup'
 import { openGivenNumbers } from './given-numbers'
 import { createLooseCash } from './loose-cash'
 import { createMovements, type Witnesses } from './movements'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 import { asksOwnPaperOf, asksPaperOf, createPaperNumbers } from './paper-numbers'
 import { openProvisionalCounts } from './provisional'
 import { createShifts, requireReach } from './shifts'
 
 /** The venue's drawers: their shifts, movements, counts and Z reports. */
-export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, Staff> {
-  readonly state: Told<DrawersState>
+export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, DrawerOperator> {
+  readonly state: ObservableState<DrawersState>
   /** What a step on the drawers needs beside the till's parts. Settlements are such steps too. */
   readonly forSteps: Pick<DrawerOptions, 'given' | 'tell'>
   /** Calls `listener` after each step at this till. The listener must not throw. */
@@ -40,8 +40,8 @@ export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawe
 
 interface DrawersOptions extends TerminalParts {
   witnesses: Witnesses
-  provisionalCounts: Kept<ProvisionalCount[]>
-  givenNumbers: Kept<LastNumbers>
+  provisionalCounts: PersistedValue<ProvisionalCount[]>
+  givenNumbers: PersistedValue<LastDrawerNumbers>
 }
 
 export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {

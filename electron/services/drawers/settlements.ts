@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { highest } from '#shared/drawers/last-numbers'
 import {
-  type Draft,
+  type SettlementDraft,
   draftOf,
   hasNews,
   markOfPaper,
@@ -97,7 +97,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
 }
 
 /** The safe pays the promoter, or takes what the promoter owes. */
-function payAtSafe(cash: CashBook, draft: Draft, witness?: string) {
+function payAtSafe(cash: CashBook, draft: SettlementDraft, witness?: string) {
   const { currency, dueMinor } = draft
   const reason = markOfPaper(draft)
   return cash.move(

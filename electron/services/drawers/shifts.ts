@@ -7,12 +7,12 @@ import { reaches } from '../../terminal/format-version'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import type { DrawerDone } from './drawer-done'
-import type { DrawerOptions, Staff } from './options'
+import type { DrawerOptions, DrawerOperator } from './options'
 
 /** Opens shifts, and moves their trays into tills and out of them. */
 export function createShifts(
   options: DrawerOptions,
-): Service<'drawers', 'open' | 'putIn' | 'takeOut' | 'takeOver', Staff> {
+): Service<'drawers', 'open' | 'putIn' | 'takeOut' | 'takeOver', DrawerOperator> {
   const { replica, terminalId, tell } = options
   const about = (shift: Shift) => ({ drawer: shift.drawer, detail: markOf(shift) })
   const maySell = ({ now }: CashBook, shift: Shift) =>
@@ -84,7 +84,7 @@ export function createShifts(
 }
 
 /** Only a manager handles the safe, or a tray that is in another till. @throws Refusal `FORBIDDEN`, `SHIFT_IS` */
-export function requireReach(by: Staff, shift: Shift, terminalId: string): void {
+export function requireReach(by: DrawerOperator, shift: Shift, terminalId: string): void {
   if (mayCall('manager', by.role)) return
   if (shift.drawer === safe) throw new Refusal('FORBIDDEN', { needs: 'manager' })
   if ((tillOf(shift) ?? terminalId) !== terminalId) throw shiftIs(shift)

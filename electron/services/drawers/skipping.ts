@@ -1,18 +1,18 @@
-import { highest, type LastNumbers } from '#shared/drawers/last-numbers'
+import { highest, type LastDrawerNumbers } from '#shared/drawers/last-numbers'
 import { safe } from '#shared/drawers/shift'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { put } from '../../cluster/etcd/txn'
-import { keyspace, type Series, seriesKey } from '../../data/keyspace'
-import type { Entry } from '../../terminal/audit-log'
+import { keyspace, type DrawerNumberSeries, seriesKey } from '../../data/keyspace'
+import type { AuditLogEntry } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 import { venueToday } from '../../terminal/venue-day'
 
-type Options = Uses<'connection' | 'replica' | 'clock'>
+type NumberSkipDependencies = Uses<'connection' | 'replica' | 'clock'>
 
 /** The write that moves the venue's series past `given`, and the audit record that explains the gap. */
-export async function skipping(options: Options, actor: string, series: Series, given: LastNumbers) {
+export async function skipping(options: NumberSkipDependencies, actor: string, series: DrawerNumberSeries, given: LastDrawerNumbers) {
   const detail = { from: highest(series), to: highest(series, given) }
-  const next: Series = { ...series, ...detail.to }
+  const next: DrawerNumberSeries = { ...series, ...detail.to }
   for (const [last, list] of [
     ['lastZ', 'skippedZ'],
     ['lastMovement', 'skippedMovements'],
@@ -21,7 +21,7 @@ export async function skipping(options: Options, actor: string, series: Series, 
     const lost = { from: series[last] + 1, to: next[last], days: await daysInDoubt(options) }
     next[list] = [...(series[list] ?? []), lost]
   }
-  const entry: Entry = { actor, action: 'drawer-numbers-skipped', subject: seriesKey, detail }
+  const entry: AuditLogEntry = { actor, action: 'drawer-numbers-skipped', subject: seriesKey, detail }
   return { write: put(seriesKey, keyspace.series.encode(next)), entry }
 }
 
@@ -30,7 +30,7 @@ export async function daysInDoubt({
   connection,
   replica: { state },
   clock,
-}: Options): Promise<[string, string]> {
+}: NumberSkipDependencies): Promise<[string, string]> {
   const today = venueToday(state, clock)
   const [open] = [...state.drawers.values()]
     .flatMap(({ number, shift }) => (shift && number !== safe ? shift.day : []))

@@ -1,6 +1,6 @@
 import type { Event } from '#shared/events/event'
 import type { EventChoices, PlanChoice, Scheduled } from '#shared/events/make-events'
-import type { ListName } from '#shared/events/venue-lists'
+import type { VenueListName } from '#shared/events/venue-lists'
 import type { PlanVersion } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Seat, Section } from '#shared/halls/venue'
@@ -13,7 +13,7 @@ import { entriesOf } from './lists/entries'
 /** What an event of this venue can be made of: its halls, sections and lists; and what is on already. */
 export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
   const venue = venueOf(state)
-  const names = (list: ListName) => entriesOf(state, list, nowMs).map(({ name }) => name)
+  const names = (list: VenueListName) => entriesOf(state, list, nowMs).map(({ name }) => name)
   const events = knownEvents(state).map(({ event }) => event)
   const loose = [...state.sections.values()]
     .map(({ value }) => value)

@@ -5,7 +5,7 @@ import type { Compare, Connection, KeyValue, Op } from '../../cluster/etcd/model
 import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
-import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
+import { type RecordChange, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /** An event's ticket types as they were read, and the compares that they are unchanged. */
 export interface ReadTypes {
@@ -55,7 +55,7 @@ export function editType(
   options: EditOptions,
   by: Actor,
   { eventId, type }: { eventId: string; type: string },
-  change: (value: TicketType) => Change<TicketType> | Promise<Change<TicketType>>,
+  change: (value: TicketType) => RecordChange<TicketType> | Promise<RecordChange<TicketType>>,
 ): Promise<TicketType> {
   const edit = {
     kind: keyspace.ticketType,
@@ -66,7 +66,7 @@ export function editType(
   return editRecord(options, edit, value => change(found(value, 'ticket type', type)))
 }
 
-type EventChange = Change<Event> & { retype?: (type: TicketType) => TicketType }
+type EventChange = RecordChange<Event> & { retype?: (type: TicketType) => TicketType }
 
 /**
  * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them, and a change

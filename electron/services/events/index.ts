@@ -1,6 +1,6 @@
 import { capability, type Terminal } from '../../terminal/capability'
-import type { Selling } from '../selling'
-import type { Settings } from '../settings'
+import type { SellingService } from '../selling'
+import type { SettingsService } from '../settings'
 import { eventRoutes } from './routes'
 import { createEvents } from './service'
 
@@ -13,11 +13,11 @@ export { partsOfNew, partsOfPrices, partsRemoved } from './making'
 export { movingWith } from './moving-times'
 export { postponeEvent } from './postponing'
 export { heldBack, seatedArea } from './seated-area'
-export type { Events } from './service'
+export type { EventService } from './service'
 
 export const eventsCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & { selling: Selling; settings: Settings }) => ({
+  start: (terminal: Terminal & { selling: SellingService; settings: SettingsService }) => ({
     events: createEvents({ ...terminal, refundEvent: terminal.selling.refundEvent }),
   }),
   backgroundJobs: ({ events }) => [events.cancellations],

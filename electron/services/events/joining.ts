@@ -5,13 +5,13 @@ import { productionOf } from '#shared/events/production-of'
 import type { ReplicaState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { caughtUp } from '../../terminal/caught-up'
-import type { Change } from '../../terminal/edit-record'
+import type { RecordChange } from '../../terminal/edit-record'
 import { bringingCharges } from '../settings'
 import { editEvent } from './edits'
 import { knownEvents } from './known-events'
 import type { MakingOptions } from './making'
 
-type Dates = Input<'events', 'joinProduction'>
+type JoinProductionInput = Input<'events', 'joinProduction'>
 
 /** How many dates each production has. */
 export function dateCounts(state: ReplicaState): Map<string, number> {
@@ -22,7 +22,7 @@ export function dateCounts(state: ReplicaState): Map<string, number> {
 }
 
 /** Makes single events dates of a production. @throws Refusal as `editEvent` does */
-export async function joinProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: Dates) {
+export async function joinProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: JoinProductionInput) {
   const counts = dateCounts(await caughtUp(options))
   for (const eventId of eventIds)
     await editEvent(options, by, eventId, async value => {
@@ -37,7 +37,7 @@ export async function joinProduction(options: MakingOptions, by: Actor, { produc
 }
 
 /** Makes dates of a production single events. @throws Refusal as `editEvent` does */
-export async function leaveProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: Dates) {
+export async function leaveProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: JoinProductionInput) {
   const taken = [...dateCounts(await caughtUp(options)).keys()]
   for (const eventId of eventIds) {
     // A production that grew from this event keeps the event's id, so the event needs another.
@@ -48,7 +48,7 @@ export async function leaveProduction(options: MakingOptions, by: Actor, { produ
   }
 }
 
-const givenTo = (event: Event, productionId: string | undefined): Change<Event> => ({
+const givenTo = (event: Event, productionId: string | undefined): RecordChange<Event> => ({
   value: { ...event, productionId },
   action: 'event-edited',
   detail: { productionId: { from: event.productionId ?? null, to: productionId ?? null } },

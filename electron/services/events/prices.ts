@@ -5,7 +5,7 @@ import type { NewPrice } from '#shared/events/make-events'
 import type { PriceChange } from '#shared/events/productions'
 import { coded } from '#shared/languages/coded'
 import type { Actor } from '../../terminal/audit-log'
-import { type Change, found } from '../../terminal/edit-record'
+import { type RecordChange, found } from '../../terminal/edit-record'
 import { editType, isToSet } from './edits'
 import { listedPrices } from './lists/listed-prices'
 import type { MakingOptions } from './making'
@@ -58,7 +58,7 @@ async function added(
   options: MakingOptions,
   value: TicketType,
   price: NewPrice,
-): Promise<Change<TicketType>> {
+): Promise<RecordChange<TicketType>> {
   if (value.prices.length >= pricesAtMost)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.pricesOf(value.name), limit: pricesAtMost })
   return {
@@ -69,13 +69,13 @@ async function added(
   }
 }
 
-const repriced = (value: TicketType, price: Price, priceMinor: number): Change<TicketType> => ({
+const repriced = (value: TicketType, price: Price, priceMinor: number): RecordChange<TicketType> => ({
   value: { ...value, prices: value.prices.map(one => (one === price ? { ...price, priceMinor } : one)) },
   action: 'price-set',
   detail: { priceType: price.priceType, fromMinor: price.priceMinor, toMinor: priceMinor },
 })
 
-function removed(value: TicketType, price: Price): Change<TicketType> {
+function removed(value: TicketType, price: Price): RecordChange<TicketType> {
   const prices = value.prices.filter(one => one !== price)
   if (prices.length === 0) throw new Refusal('NOT_FOUND', { what: 'other price', id: value.name })
   return { value: { ...value, prices }, action: 'price-removed', detail: { ...price } }

@@ -3,12 +3,12 @@ import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
-import { onceSwitchedOn, type Settings } from '../settings'
+import { onceSwitchedOn, type SettingsService } from '../settings'
 import { eventChoices } from './choices'
 import { listEvents } from './listing'
 import { venueLists } from './lists/entries'
 import { readProduction } from './read-production'
-import type { Events } from './service'
+import type { EventService } from './service'
 
 export const eventRoutes = ({
   events,
@@ -16,7 +16,7 @@ export const eventRoutes = ({
   connection,
   replica,
   clock,
-}: Uses<'connection' | 'replica' | 'clock'> & { events: Events; settings: Settings }): Routes<'events'> => ({
+}: Uses<'connection' | 'replica' | 'clock'> & { events: EventService; settings: SettingsService }): Routes<'events'> => ({
   events: {
     ...events,
     // An older till would leave the reason out of the guests' emails.

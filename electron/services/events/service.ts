@@ -26,7 +26,7 @@ type ReadFromReplica =
   | 'production'
 
 /** Creates and edits events while selling goes on. No hold can miss an edit. */
-export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
+export interface EventService extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
   /** An edit that gave an event a new start waits for `listener`. So does its repetition. */
   onNewStart(listener: NewStartListener): void
@@ -41,7 +41,7 @@ interface EventsOptions extends TerminalParts {
   refundEvent: RefundEvent
 }
 
-export function createEvents(options: EventsOptions): Events {
+export function createEvents(options: EventsOptions): EventService {
   const { connection, replica, terminalId, clock, auditLog } = options
   const cancellations = createCancellations(options)
   const listeners: NewStartListener[] = []

@@ -1,11 +1,11 @@
 import type { Event, TicketType } from '#shared/events/event'
 import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/events/event-details'
 import type { Actor } from '../../terminal/audit-log'
-import type { Change, EditOptions } from '../../terminal/edit-record'
+import type { RecordChange, EditOptions } from '../../terminal/edit-record'
 import { editEvent, editType } from './edits'
 
 /** The change that gives an event these details, with a record of each field that differs. */
-export function detailsChange(event: Event, next: EventDetails): Change<Event> {
+export function detailsChange(event: Event, next: EventDetails): RecordChange<Event> {
   const now = detailsOf(event)
   const changed = eventFields.filter(field => next[field] !== now[field])
   if (changed.length === 0) return { value: event }
@@ -17,14 +17,14 @@ export function detailsChange(event: Event, next: EventDetails): Change<Event> {
 }
 
 /** Texts to set. Those that are undefined stay as they are. */
-type Words<Field extends string> = { [Name in Field]?: string | undefined }
+type EventTextFields<Field extends string> = { [Name in Field]?: string | undefined }
 
 /** Sets texts of an event, whatever they were. */
 export const setEventWords = (
   options: EditOptions,
   by: Actor,
   eventId: string,
-  words: Words<'name' | 'presenter' | 'type' | 'location' | 'description'>,
+  words: EventTextFields<'name' | 'presenter' | 'type' | 'location' | 'description'>,
 ) =>
   editEvent(options, by, eventId, event => {
     const given = Object.entries(words).filter(([, text]) => text !== undefined)
@@ -36,7 +36,7 @@ export const setTypeWords = (
   options: EditOptions,
   by: Actor,
   of: Pick<TicketType, 'eventId' | 'type'>,
-  words: Words<'name' | 'note'>,
+  words: EventTextFields<'name' | 'note'>,
 ) =>
   editType(options, by, of, value => {
     const from = { name: value.name, note: value.note ?? '' }

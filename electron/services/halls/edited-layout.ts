@@ -57,13 +57,13 @@ export async function asEditor<Result>(
   throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.hall() })
 }
 
-type Text = Pick<PlanVersion, 'hallId' | 'textId' | 'pieces'>
+type PlanTextRef = Pick<PlanVersion, 'hallId' | 'textId' | 'pieces'>
 
-export const pieceKey = ({ hallId, textId }: Omit<Text, 'pieces'>, n: number) =>
+export const pieceKey = ({ hallId, textId }: Omit<PlanTextRef, 'pieces'>, n: number) =>
   keyspace.planText.key(hallId, textId, String(n))
 
 /** @throws Refusal `EDITED_MEANWHILE` if a newer draft has replaced the pieces */
-export function readPieces(connection: Connection, text: Text): Promise<string[]> {
+export function readPieces(connection: Connection, text: PlanTextRef): Promise<string[]> {
   const pieces = Array.from({ length: text.pieces }, async (_, n) => {
     const kv = await connection.get(pieceKey(text, n))
     if (!kv) throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.hall() })
@@ -73,7 +73,7 @@ export function readPieces(connection: Connection, text: Text): Promise<string[]
 }
 
 /** Reads a stored plan and checks its shape. @throws Refusal `BAD_REQUEST`, `EDITED_MEANWHILE` */
-export async function readPlan(connection: Connection, text: Text): Promise<HallPlan> {
+export async function readPlan(connection: Connection, text: PlanTextRef): Promise<HallPlan> {
   const pieces = await readPieces(connection, text)
   let json: unknown
   try {

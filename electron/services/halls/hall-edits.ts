@@ -6,7 +6,7 @@ import { removePrefix } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
-import { type Change, editRecord, found } from '../../terminal/edit-record'
+import { type RecordChange, editRecord, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { editorOf, eventsOf } from './listing'
 
@@ -18,14 +18,14 @@ type HallEdits = Service<'halls', 'create' | 'edit' | 'remove' | 'nameLayout' | 
 export function createHallEdits(options: HallsOptions): HallEdits {
   const { replica, clock, terminalId } = options
   const onWritten = replica.reached.bind(replica)
-  const edit = async (by: Actor, hallId: string, change: (hall?: Hall) => Change<Hall | undefined>) => {
+  const edit = async (by: Actor, hallId: string, change: (hall?: Hall) => RecordChange<Hall | undefined>) => {
     await editRecord(
       options,
       { kind: keyspace.hall, key: keyspace.hall.key(hallId), by, what: coded.thing.hall() },
       change,
     )
   }
-  const editFound = (by: Actor, hallId: string, change: (hall: Hall) => Change<Hall>) =>
+  const editFound = (by: Actor, hallId: string, change: (hall: Hall) => RecordChange<Hall>) =>
     edit(by, hallId, hall => change(found(hall, 'hall', hallId)))
 
   return {

@@ -2,18 +2,18 @@ import type { ProcedureName, Service } from '#shared/contract/service'
 import type { HallList } from '#shared/halls/contract'
 import { packPlan } from '#shared/halls/packed'
 import { planFromSections } from '#shared/halls/sections'
-import { type Told, toldState, venueOf } from '../../data/replica'
+import { type ObservableState, toldState, venueOf } from '../../data/replica'
 import { createDrafts } from './drafts'
 import { createHallEdits, type HallsOptions } from './hall-edits'
 import { hallList, looseSections } from './listing'
 import { createPublishing } from './publishing'
 
 /** Halls, their layouts, and the drafts and published versions of their plans. */
-export interface Halls extends Service<'halls', Exclude<ProcedureName<'halls'>, 'list'>> {
-  readonly list: Told<HallList>
+export interface HallService extends Service<'halls', Exclude<ProcedureName<'halls'>, 'list'>> {
+  readonly list: ObservableState<HallList>
 }
 
-export function createHalls(options: HallsOptions): Halls {
+export function createHalls(options: HallsOptions): HallService {
   const { replica } = options
   const list = toldState(hallList(replica.state, options.clock.now()))
   // The listener ends with the replica.

@@ -14,21 +14,21 @@ import { type ReplicaState, typesSelling } from '../../data/replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
-import { cameOf, type Orders, type Party } from '../orders'
-import type { Approved, Selling } from '../selling'
+import { cameOf, type Orders, type EventParty } from '../orders'
+import type { Approved, SellingService } from '../selling'
 import { heldPlaces, wouldBeDue, wouldStayHeld } from './held-places'
 import { seatGuests } from './seat-guests'
 
-type Options = TerminalParts & { selling: Selling; orders: Orders }
-type Seat = Pick<Place, 'areaId' | 'slot'>
+type GuestListDependencies = TerminalParts & { selling: SellingService; orders: Orders }
+type GuestSeat = Pick<Place, 'areaId' | 'slot'>
 type Manager = Pick<Approved, 'username' | 'name'>
 
 /** A guest list is no record of its own: it is the orders that say whose guests they are. */
-export function createGuestLists(options: Options): Service<'holds', 'guests' | 'addGuests', Manager> {
+export function createGuestLists(options: GuestListDependencies): Service<'holds', 'guests' | 'addGuests', Manager> {
   const { orders, auditLog, replica, clock } = options
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
 
-  async function guestOf(party: Party): Promise<Guest> {
+  async function guestOf(party: EventParty): Promise<Guest> {
     const { order, name = '', lines } = party
     const heldAgain = lines.filter(line => wouldStayHeld(replica.state, line, clock.now() + 60_000)).length
     return {
@@ -65,7 +65,7 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
     const stretches = stretchesOf(await caughtUp(options), eventId, from)
     const [needed, held] = [sum(coming.map(({ count }) => count)), stretches.flat().length]
     if (needed > held) throw new Refusal('TOO_FEW_HELD', { needed, held })
-    const seated = seatGuests<Place, Seat>(stretches, coming, (one, other) =>
+    const seated = seatGuests<Place, GuestSeat>(stretches, coming, (one, other) =>
       areNeighbours(replica.state, eventId, one, other),
     )
     for (const [n, guest] of coming.entries())
@@ -88,9 +88,9 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
 }
 
 /** All places of a standing area are neighbours. */
-function areNeighbours({ inventories }: ReplicaState, eventId: string, one: Seat, other: Seat): boolean {
+function areNeighbours({ inventories }: ReplicaState, eventId: string, one: GuestSeat, other: GuestSeat): boolean {
   const rows = inventories.get(eventId)?.areas.get(one.areaId)?.section?.rows
-  const at = (seats: readonly { slot: number }[], { slot }: Seat) =>
+  const at = (seats: readonly { slot: number }[], { slot }: GuestSeat) =>
     seats.findIndex(seat => seat.slot === slot)
   const isBeside = ({ seats }: { seats: readonly { slot: number }[] }) =>
     Math.min(at(seats, one), at(seats, other)) >= 0 && Math.abs(at(seats, one) - at(seats, other)) === 1
@@ -118,7 +118,7 @@ function stretchesOf(state: ReplicaState, eventId: string, hold: BlockWhy): Plac
 
 /** Does what a manager would at the counter: takes the places from their hold, makes them free, and ends the sale. */
 async function invite(
-  options: Options,
+  options: GuestListDependencies,
   by: Approved,
   { name, host }: ListedGuest,
   places: Place[],
@@ -139,7 +139,7 @@ async function invite(
 }
 
 /** The usual ticket for a place, so that the books show what was given away. */
-function ticketFor({ replica: { state }, clock }: Options, place: Place) {
+function ticketFor({ replica: { state }, clock }: GuestListDependencies, place: Place) {
   const event = found(state.inventories.get(place.eventId)?.event, 'event', place.eventId).value
   const types = typesSelling(state, place)
   const { type, prices } = found(

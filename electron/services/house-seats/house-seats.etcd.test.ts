@@ -54,7 +54,7 @@ async function take(slot: number, role: Role = 'manager', till = north) {
   })
   return { ...ids, leaseId }
 }
-type Taken = Awaited<ReturnType<typeof take>>
+type TakenHouseSeats = Awaited<ReturnType<typeof take>>
 
 async function look() {
   await Promise.all([north.caughtUp(), south.caughtUp()])
@@ -76,11 +76,11 @@ const holdsAt = async (of = eventId) => {
 }
 
 describe('a held seat', () => {
-  const sold = async (ids: Taken) => {
+  const sold = async (ids: TakenHouseSeats) => {
     await north.selling.commit(north.seller, { ...ids, payments: cash(hall.adultMinor) })
     return { orderId: ids.orderId, operationId: newId() }
   }
-  const waysBack: Record<string, (taken: Taken) => Promise<unknown>> = {
+  const waysBack: Record<string, (taken: TakenHouseSeats) => Promise<unknown>> = {
     'its basket is given up': ({ basketId }) => north.selling.release(basketId),
     'its basket ends with the lease, as a dead till’s does': ({ leaseId }) =>
       venue.keys.leases.revoke(leaseId),

@@ -1,8 +1,8 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Orders } from '../orders'
-import type { Selling } from '../selling'
-import { onceSwitchedOn, type Settings } from '../settings'
+import type { SellingService } from '../selling'
+import { onceSwitchedOn, type SettingsService } from '../settings'
 import { createGuestLists } from './guest-lists'
 import { createRules, releaseByRules } from './rules'
 import { createRuns } from './runs'
@@ -12,7 +12,7 @@ export { heldPlaces, isHoldGoing, wouldStayHeld } from './held-places'
 
 export const houseSeatsCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & { selling: Selling; orders: Orders; settings: Settings }) => ({
+  start: (terminal: Terminal & { selling: SellingService; orders: Orders; settings: SettingsService }) => ({
     holds: { ...createRules(terminal), ...createRuns(terminal), ...createGuestLists(terminal) },
     holdReleases: releaseByRules(terminal),
   }),

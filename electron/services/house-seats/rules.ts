@@ -12,7 +12,7 @@ import { holdRulesOf, loadedEvents } from '../../data/replica'
 import { editRecord, found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 import { agenciesAt } from './agencies'
 import { dueAmong, type HeldPlace, heldPlaces } from './held-places'
 import { restOfRun } from './runs'
@@ -59,7 +59,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
 }
 
 /** Releases the holds that are due, of the kinds that go by themselves. Every till tries, and one succeeds. */
-export function releaseByRules(options: TerminalParts & { selling: Selling }): BackgroundJob {
+export function releaseByRules(options: TerminalParts & { selling: SellingService }): BackgroundJob {
   const { replica, clock, selling } = options
   async function work() {
     if (!Object.values(holdRulesOf(replica.state)).some(rule => rule.goesByItself)) return

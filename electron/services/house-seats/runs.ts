@@ -10,11 +10,11 @@ import { type AreaState, placeAt, type ReplicaState, shownState } from '../../da
 import { caughtUp } from '../../terminal/caught-up'
 import { editTries, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 import { heldPlaces } from './held-places'
 
-type Step = Input<'blocks', 'unblock'>
-type Test = (area: AreaState, slot: number) => boolean
+type UnblockInput = Input<'blocks', 'unblock'>
+type SlotPredicate = (area: AreaState, slot: number) => boolean
 
 /** The other coming performances of an event's production in the same hall. */
 export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: Event): Event[] {
@@ -30,7 +30,7 @@ export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: 
 }
 
 /** The step's places in another performance that pass a test: the same seats, or as many standing places, by the order of the tests. */
-function samePlaces(state: ReplicaState, { eventId, ranges }: Step, otherId: string, tests: readonly Test[]) {
+function samePlaces(state: ReplicaState, { eventId, ranges }: UnblockInput, otherId: string, tests: readonly SlotPredicate[]) {
   const [inventory, other] = [state.inventories.get(eventId), state.inventories.get(otherId)]
   if (!inventory || !other) return []
   return [...other.areas].flatMap(([areaId, area]) => {
@@ -50,20 +50,20 @@ function samePlaces(state: ReplicaState, { eventId, ranges }: Step, otherId: str
   })
 }
 
-const isFree: Test = (area, slot) => canBeTaken(shownState(area, slot))
+const isFree: SlotPredicate = (area, slot) => canBeTaken(shownState(area, slot))
 
 const isSameHold = (why: BlockWhy | undefined, { kind, holder = '', reason }: BlockWhy) =>
   why?.kind === kind && why.reason === reason && (why.holder ?? '') === holder
 
 const isLike =
-  (like: BlockWhy): Test =>
+  (like: BlockWhy): SlotPredicate =>
   ({ claims }, slot) =>
     isSameHold(claims.blocks.get(slot), like)
 
 /** The labels of the step's seats that are not among `reached`. */
 function missingSeats(
   state: ReplicaState,
-  { eventId, ranges }: Step,
+  { eventId, ranges }: UnblockInput,
   reached: readonly { areaId: string; slot: number }[],
 ): string[] {
   const inventory = state.inventories.get(eventId)
@@ -75,14 +75,14 @@ function missingSeats(
 
 /** Repeats a step in the rest of a run, one transaction a date. Sent again, it does what is left. */
 export function createRuns(
-  options: Uses<'connection' | 'replica' | 'clock'> & { selling: Selling },
+  options: Uses<'connection' | 'replica' | 'clock'> & { selling: SellingService },
 ): Service<'holds', 'blockInRun' | 'changeInRun' | 'unblockInRun'> {
   const { replica, clock, selling } = options
 
   async function atEachDate(
-    { operationId, eventId, releaseAt }: Step & Pick<BlockWhy, 'releaseAt'>,
+    { operationId, eventId, releaseAt }: UnblockInput & Pick<BlockWhy, 'releaseAt'>,
     act: (
-      ids: Omit<Step, 'ranges'>,
+      ids: Omit<UnblockInput, 'ranges'>,
       releaseAt: string | undefined,
     ) => Promise<Pick<InRun['dates'][number], 'count' | 'missing' | 'left'>>,
   ): Promise<InRun> {

@@ -4,7 +4,7 @@ import type { Service } from '#shared/contract/service'
 import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
 import type { StatementRow } from '#shared/imports/contract'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { statementOf, totalsOf } from '#shared/imports/statement'
 import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
@@ -18,7 +18,7 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { raiseFor } from '../../terminal/raise-format-version'
 import type { TerminalParts } from '../../terminal/uses'
 import { agenciesAt } from '../house-seats'
-import type { Approved, Selling } from '../selling'
+import type { Approved, SellingService } from '../selling'
 import { readImported } from './lists/tickets/orders'
 
 const keysAtOnce = 100
@@ -46,7 +46,7 @@ function lentBy(state: ReplicaState, eventId: string, agency: string): string[] 
 
 /** The places that agencies sell. A quota is a hold in the agency's name, and its lists come in as imports. */
 export function createQuotas(
-  parts: TerminalParts & { selling: Selling },
+  parts: TerminalParts & { selling: SellingService },
 ): Service<
   'imports',
   'quotas' | 'statement' | 'handOutQuota' | 'takeQuotaBack' | 'setFinalList' | 'agencyRefunded',
@@ -134,7 +134,7 @@ export function createQuotas(
 
     async handOutQuota(by, { agency }) {
       const state = await caughtUp(parts)
-      const entries: Entry<'tickets'>[] = []
+      const entries: ImportEntry<'tickets'>[] = []
       const events = [...state.inventories.values()]
         .flatMap(({ event }) => event?.value ?? [])
         .filter(isAhead)

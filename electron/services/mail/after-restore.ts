@@ -3,7 +3,7 @@ import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { ended, onShelf, readMail, replaceMail } from './store'
 
-type Options = Uses<'connection' | 'clock'>
+type MailRestoreDependencies = Uses<'connection' | 'clock'>
 
 const mark = keyspace.config.outbox
 
@@ -14,7 +14,7 @@ const mark = keyspace.config.outbox
  * first message waits, and a till that finds another id there knows that the messages come from a backup. It also
  * notes how many are uncertain, for the result of the restore.
  */
-export async function doubtRestored(options: Options): Promise<void> {
+export async function doubtRestored(options: MailRestoreDependencies): Promise<void> {
   const { connection } = options
   const key = mark.key()
   const { clusterId, revision, kvs } = await connection.range(key, `${key}\0`)
@@ -30,7 +30,7 @@ export async function doubtRestored(options: Options): Promise<void> {
 }
 
 /** @param revision what was written after it is not from the backup */
-async function doubtWaiting({ connection, clock }: Options, revision: number): Promise<void> {
+async function doubtWaiting({ connection, clock }: MailRestoreDependencies, revision: number): Promise<void> {
   const hasServer = (await connection.get(keyspace.config.mail.key())) !== undefined
   for await (const { key } of onShelf(connection, 'waiting')) {
     const found = await readMail(connection, key)
@@ -45,7 +45,7 @@ async function doubtWaiting({ connection, clock }: Options, revision: number): P
 }
 
 /** Several tills may have shared the work, so the shelf is counted. */
-async function countDoubted({ connection }: Options): Promise<number> {
+async function countDoubted({ connection }: MailRestoreDependencies): Promise<number> {
   let count = 0
   for await (const { key } of onShelf(connection, 'trouble'))
     if ((await readMail(connection, key))?.value.problem?.cause === 'restored') count++

@@ -5,24 +5,24 @@ import type { Uses } from '../../terminal/uses'
 import { changeMailing } from './mailing'
 import { changeMail, onShelf, waiting } from './store'
 
-type Options = Uses<'connection' | 'clock'>
+type ResendDependencies = Uses<'connection' | 'clock'>
 
-const liftStops = ({ connection }: Options) => changeMailing(connection, () => ({ stops: {} }))
+const liftStops = ({ connection }: ResendDependencies) => changeMailing(connection, () => ({ stops: {} }))
 
 /** Makes a message due now, if it waits after a failure or has ended in one of these states. */
-const requeue = ({ connection, clock }: Options, key: string, states: readonly MailState[]) =>
+const requeue = ({ connection, clock }: ResendDependencies, key: string, states: readonly MailState[]) =>
   changeMail(connection, key, now => {
     const hasFailed = now.state === 'waiting' && now.problem
     return now.dueAt && (hasFailed || states.includes(now.state)) ? waiting(now, clock.now()) : undefined
   })
 
-export async function sendAgain(options: Options, name: MailName): Promise<void> {
+export async function sendAgain(options: ResendDependencies, name: MailName): Promise<void> {
   await requeue(options, mailKey(name), ['uncertain'])
   await liftStops(options)
 }
 
 /** Ends every pause. @param states messages in these are sent again, unless somebody has dealt with them */
-export async function sendAllAgain(options: Options, states: readonly MailState[]): Promise<void> {
+export async function sendAllAgain(options: ResendDependencies, states: readonly MailState[]): Promise<void> {
   const { connection, clock } = options
   const keys: string[] = []
   for await (const { key, dueMs } of onShelf(connection, 'waiting')) if (dueMs > clock.now()) keys.push(key)

@@ -3,7 +3,7 @@ import { backgroundJob } from '../../cluster/background-job'
 import { settingOf } from '../../data/replica'
 import { keyIn, tokenIn } from './compose'
 import type { Courier } from './deliver'
-import { type Failure, oneLine, problemOf, type Server, trustOf } from './failures'
+import { type SmtpError, oneLine, problemOf, type Server, trustOf } from './failures'
 import { changeMailing, readSetup } from './mailing'
 import type { Password } from './password'
 import { changeMail, ended, keptMs, pauseMs } from './store'
@@ -104,7 +104,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
     server?.mailbox &&
     readReports(server, server.mailbox).then(
       () => undefined,
-      (failure: Failure) => problemOf(failure),
+      (failure: SmtpError) => problemOf(failure),
     )
 
   const reading = backgroundJob(

@@ -15,7 +15,7 @@ import { letterParts } from './letter-parts'
 import { typedAddressOf } from './order-address'
 import type { OrderSources } from './order-letter'
 import { mailedOrder } from './order-mail'
-import { mailKind, type Writer } from './outbox'
+import { mailKind, type MailTemplate } from './outbox'
 import { readerOf } from './readers'
 
 const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTickets: z.boolean() }))
@@ -65,7 +65,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
 }
 
 /** Write these messages as the order stands when they are sent. */
-export const changedOrderWriters = (sources: OrderSources): Writer[] => [
+export const changedOrderWriters = (sources: OrderSources): MailTemplate[] => [
   replacedMail.writer(async ({ orderId, number, hasTickets }, reader) => {
     const order = await readOrder(sources.connection, orderId)
     const lines = keptLines(order)

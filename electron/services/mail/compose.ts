@@ -1,14 +1,14 @@
 import { venueAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'
-import type { LetterBlock } from '#shared/mail/mail'
+import type { EmailBlock } from '#shared/mail/mail'
 import { publicLink, type ReplicaState, venueOf } from '../../data/replica'
 import { oneLine } from './failures'
 import { asHtml, asText } from './layout'
-import type { Letter } from './outbox'
+import type { EmailContent } from './outbox'
 import type { Addressee } from './readers'
 
 /** The letter between a greeting and the venue's name and address. */
-export function framed(letter: Letter, { name, language }: Addressee, state: ReplicaState): Letter {
+export function framed(letter: EmailContent, { name, language }: Addressee, state: ReplicaState): EmailContent {
   const text = catalogues[language].mailText.letter
   const venue = venueOf(state)
   const place = venue && venueAddress(venue)
@@ -26,7 +26,7 @@ export function keyIn(text: string): string | undefined {
   return encoded && Buffer.from(encoded, 'base64url').toString()
 }
 
-interface Envelope {
+interface ComposeContext {
   sender: string
   reader: Addressee
   state: ReplicaState
@@ -40,8 +40,8 @@ export const tokenIn = (subject: string): string | undefined =>
   /\bunsubscribe[ +]([\w.~-]+)\s*$/i.exec(subject)?.[1]
 
 /** Why a letter came and how to stop such letters: at its foot, and in headers (RFC 2369, RFC 8058). */
-function unsubscribing({ why, stop }: Letter, { sender, reader, state }: Envelope) {
-  const foot: LetterBlock[] = why ? [why] : []
+function unsubscribing({ why, stop }: EmailContent, { sender, reader, state }: ComposeContext) {
+  const foot: EmailBlock[] = why ? [why] : []
   if (!stop) return { foot, headers: {} }
   const text = catalogues[reader.language].mailText.letter
   const link = publicLink(state, stop.path)
@@ -57,7 +57,7 @@ function unsubscribing({ why, stop }: Letter, { sender, reader, state }: Envelop
 }
 
 /** The whole message: headers, plain text, HTML and attachments. */
-export async function compose(letter: Letter, envelope: Envelope): Promise<Buffer> {
+export async function compose(letter: EmailContent, envelope: ComposeContext): Promise<Buffer> {
   const { sender, reader, state, nowMs, key } = envelope
   const { foot, headers } = unsubscribing(letter, envelope)
   const { default: MailComposer } = await import('nodemailer/lib/mail-composer')

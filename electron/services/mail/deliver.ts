@@ -5,14 +5,14 @@ import type { Uses } from '../../terminal/uses'
 import { compose } from './compose'
 import { oneLine, type Server } from './failures'
 import type { MailSetup } from './mailing'
-import type { Writer } from './outbox'
+import type { MailTemplate } from './outbox'
 import { type Addressee, readerOf } from './readers'
-import type { Outcome, Smtp } from './smtp'
+import type { SmtpOutcome, Smtp } from './smtp'
 import { blamed, endStops, stopSending, stopsAt } from './stops'
-import { changeMail, ended, type Found, instantAt, pauseMs, replaceMail, waiting } from './store'
+import { changeMail, ended, type VersionedMail, instantAt, pauseMs, replaceMail, waiting } from './store'
 
 export interface Courier extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
-  writers: readonly Writer[]
+  writers: readonly MailTemplate[]
   /** How long a server may be silent. */
   silenceMs: number
   smtp: Smtp
@@ -22,7 +22,7 @@ export interface Courier extends Uses<'connection' | 'replica' | 'clock' | 'term
 /** How long the other tills leave a message to the till that has begun with it. */
 export const turnMs = 3 * 60_000
 
-type End = Outcome | { state: 'dropped'; problem: { cause: 'no-address' | 'outdated' } }
+type DeliveryResult = SmtpOutcome | { state: 'dropped'; problem: { cause: 'no-address' | 'outdated' } }
 
 /**
  * Tries once to send a message that waits, and records what came of it.
@@ -37,8 +37,8 @@ export async function deliver(
   courier: Courier,
   setup: MailSetup,
   server: Server,
-  found: Found,
-): Promise<End | undefined> {
+  found: VersionedMail,
+): Promise<DeliveryResult | undefined> {
   const { connection, clock, terminalId, log, signal } = courier
   const tries = found.value.tries + 1
   const value = { ...waiting(found.value, clock.now(), turnMs), terminalId, tries }
@@ -46,7 +46,7 @@ export async function deliver(
   const modRevision = await replaceMail(connection, found, value)
   if (!modRevision) return undefined
 
-  const end = await attempt(courier, server, { value, modRevision }, reader).catch((error: unknown): End => {
+  const end = await attempt(courier, server, { value, modRevision }, reader).catch((error: unknown): DeliveryResult => {
     log.warn({ 'event.action': 'mail-not-written', err: error }, 'could not prepare an email; will try again')
     const answer = oneLine(error instanceof Error ? error.message : String(error))
     return { state: 'waiting', problem: { cause: 'unwritable', answer } }
@@ -84,7 +84,7 @@ function waitingAfter(problem: MailProblem, message: StoredMail, nowMs: number, 
   return waiting(message, nowMs, pauseMs(message.tries) + (cause === 'sender' ? stopMs : 0), problem)
 }
 
-async function attempt(courier: Courier, server: Server, mail: Found, reader: Addressee): Promise<End> {
+async function attempt(courier: Courier, server: Server, mail: VersionedMail, reader: Addressee): Promise<DeliveryResult> {
   const { connection, replica, clock, writers } = courier
   const { value: message } = mail
   if (!reader.address) return { state: 'dropped', problem: { cause: 'no-address' } }

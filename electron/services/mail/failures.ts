@@ -4,7 +4,7 @@ import type { MailCause, MailProblem, MailServer } from '#shared/mail/mail'
 export type Server = MailServer & { mailPassword?: string | undefined }
 
 /** What nodemailer and imapflow say about a failure. */
-export interface Failure extends Error {
+export interface SmtpError extends Error {
   code?: string | undefined
   command?: string | undefined
   /** The status of an SMTP server's answer. */
@@ -14,14 +14,14 @@ export interface Failure extends Error {
 }
 
 /** Puts a failure into words that the screens have a sentence for. */
-export function problemOf(failure: Failure): MailProblem {
+export function problemOf(failure: SmtpError): MailProblem {
   const words = typeof failure.response === 'string' ? failure.response : failure.message
   return { cause: causeOf(failure), answer: oneLine(words) }
 }
 
 export const oneLine = (words: string): string => words.replace(/\s+/g, ' ').trim().slice(0, 500)
 
-function causeOf(failure: Failure): MailCause {
+function causeOf(failure: SmtpError): MailCause {
   const { code = '', responseCode, message, authenticationFailed } = failure
   if (responseCode !== undefined)
     return code === 'ETLS' ? 'no-encryption' : causeOfAnswer(failure, responseCode)
@@ -49,7 +49,7 @@ const statuses: Partial<Record<string, MailCause>> = {
 }
 
 /** Tells an answer about this message from one about the venue's account. Words decide where the status is vague. */
-function causeOfAnswer({ code, command = '', response }: Failure, reply: number): MailCause {
+function causeOfAnswer({ code, command = '', response }: SmtpError, reply: number): MailCause {
   const words = withoutAddresses(String(response))
   const [, status = ''] = /^\d{3}[ -]#?[45]\.(\d+\.\d+)/.exec(words) ?? []
   const isForNow = reply < 500

@@ -1,9 +1,9 @@
-import type { SecretKeeper } from '../../cluster/data-folder'
+import type { SecretStore } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Cancelling } from '../cancelling'
-import type { Paper } from '../paper'
-import type { OnHostedDone, Selling } from '../selling'
+import type { PrintService } from '../paper'
+import type { OnHostedDone, SellingService } from '../selling'
 import { mailChangedOrders } from './changed-orders'
 import { mailOtherDate } from './other-date'
 import { createMail } from './service'
@@ -11,19 +11,19 @@ import { createMail } from './service'
 export { framed } from './compose'
 export { letterParts } from './letter-parts'
 export { addressOfOrder, hasBounced, typedMailsOf } from './order-address'
-export { type Letter, mailKind, type Reader, type Writer } from './outbox'
+export { type EmailContent, mailKind, type MailRecipient, type MailTemplate } from './outbox'
 export { addressFromShop, readerOf } from './readers'
 export { sendOrder, sendOrders } from './send-order'
-export type { Mail } from './service'
+export type { MailService } from './service'
 
 export const mailCapability = capability({
   start(
     terminal: Terminal & {
-      paper: Paper
-      selling: Selling
+      paper: PrintService
+      selling: SellingService
       onHostedDone: OnHostedDone
       cancelling: Cancelling
-      secrets: SecretKeeper | undefined
+      secrets: SecretStore | undefined
     },
   ) {
     terminal.cancelling.onRebooked(mailOtherDate(terminal))

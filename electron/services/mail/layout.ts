@@ -1,7 +1,7 @@
-import type { LetterBlock } from '#shared/mail/mail'
+import type { EmailBlock } from '#shared/mail/mail'
 
 /** A letter as plain text. A table's columns are padded, for readers whose letters all have one width. */
-export function asText(body: readonly LetterBlock[]): string {
+export function asText(body: readonly EmailBlock[]): string {
   const blocks = body.map(block => {
     if (typeof block === 'string') return block
     if ('heading' in block) return block.heading
@@ -16,8 +16,8 @@ export function asText(body: readonly LetterBlock[]): string {
 }
 
 /** A letter as HTML that loads nothing. All its words stay text. */
-export function asHtml(body: readonly LetterBlock[], foot: readonly LetterBlock[], language: string): string {
-  const html = (block: LetterBlock) => {
+export function asHtml(body: readonly EmailBlock[], foot: readonly EmailBlock[], language: string): string {
+  const html = (block: EmailBlock) => {
     if (typeof block === 'string') return `<p dir="auto">${escaped(block)}</p>`
     if ('heading' in block)
       return `<h2 dir="auto" style="font-size:1.1em;margin:1.4em 0 0">${escaped(block.heading)}</h2>`

@@ -5,7 +5,7 @@ import { calendarOf } from '#shared/events/calendar'
 import type { Event } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogues } from '#shared/languages/all'
-import type { LetterBlock } from '#shared/mail/mail'
+import type { EmailBlock } from '#shared/mail/mail'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keyspace } from '../../data/keyspace'
@@ -13,7 +13,7 @@ import { keptOf, placeIn, publicLink, settingOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import { collectCode, ensureCollectSecret } from '../orders'
-import type { Reader } from './outbox'
+import type { MailRecipient } from './outbox'
 
 /** A group's seats are counted, and not listed. */
 const seatsListed = 12
@@ -21,7 +21,7 @@ const seatsListed = 12
 /** The parts that letters to guests share. They show each performance as it stands now. */
 export function letterParts(
   sources: Uses<'connection' | 'replica' | 'clock'>,
-  { language, timeZone }: Reader,
+  { language, timeZone }: MailRecipient,
 ) {
   const { state } = sources.replica
   const { mailText, guestMailText, placeText, format } = catalogues[language]
@@ -39,7 +39,7 @@ export function letterParts(
   }
 
   /** What, when and where, with those of `lines` that are for this performance. */
-  function performance(eventId: string, lines: readonly TicketLine[] = []): LetterBlock[] {
+  function performance(eventId: string, lines: readonly TicketLine[] = []): EmailBlock[] {
     const event = eventOf(eventId)
     if (!event) return []
     const own = lines.filter(line => line.eventId === eventId)
@@ -60,20 +60,20 @@ export function letterParts(
     performance,
 
     /** The performances of these tickets, the earliest first. */
-    performances: (lines: readonly TicketLine[]): LetterBlock[] =>
+    performances: (lines: readonly TicketLine[]): EmailBlock[] =>
       [...new Set(lines.map(({ eventId }) => eventId))]
         .flatMap(eventId => eventOf(eventId) ?? [])
         .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
         .flatMap(({ eventId }) => performance(eventId, lines)),
 
     /** The link to the account with which an order was made at the kiosk. */
-    account({ buyer, seller }: Order): LetterBlock[] {
+    account({ buyer, seller }: Order): EmailBlock[] {
       const link = buyer && seller === windowSeller && publicLink(state, accountPath)
       return link ? [{ link, label: guestMailText.seeAccount }] : []
     },
 
     /** What is to pay for a reservation, and by when. One with a deposit does not run out. An invoice gets them only once it is corrected. */
-    terms(order: Order): LetterBlock[] {
+    terms(order: Order): EmailBlock[] {
       const { number, currency, invoice } = order
       if (invoice) {
         const day = format.date(invoice.dueAt, timeZone, { dateStyle: 'long' })
@@ -94,7 +94,7 @@ export function letterParts(
       return sentences.length > 0 ? [sentences.join(' ')] : []
     },
 
-    async collectCode(order: Order): Promise<LetterBlock[]> {
+    async collectCode(order: Order): Promise<EmailBlock[]> {
       await ensureCollectSecret(sources)
       return [guestMailText.collectCode, { code: collectCode(sources, order) }]
     },

@@ -8,12 +8,12 @@ import { type OutlookSources, readStop } from './outlook'
 import { readerOf } from './readers'
 import { indexed, mailAbout, readMail } from './store'
 
-type Sources = Uses<'connection' | 'replica'>
+type MailListDependencies = Uses<'connection' | 'replica'>
 
 /** How many messages of each shelf the outbox lists. */
 const listedAtMost = 50
 
-export const newestFirst = async ({ connection }: Sources, orderId: string): Promise<StoredMail[]> =>
+export const newestFirst = async ({ connection }: MailListDependencies, orderId: string): Promise<StoredMail[]> =>
   (await mailAbout(connection, orderId))
     .map(({ value }) => value)
     .sort((a, b) => b.queuedAt.localeCompare(a.queuedAt))
@@ -48,7 +48,7 @@ export async function outboxList(sources: OutlookSources): Promise<MailList> {
   return { ...list, stop: await readStop(sources), count: ranges.reduce((sum, { count }) => sum + count, 0) }
 }
 
-async function listOf(sources: Sources, messages: readonly StoredMail[]): Promise<MailList> {
+async function listOf(sources: MailListDependencies, messages: readonly StoredMail[]): Promise<MailList> {
   return {
     hasServer: settingOf(sources.replica.state, 'mail') !== undefined,
     messages: await Promise.all(messages.map(message => rowOf(sources, message))),
@@ -57,14 +57,14 @@ async function listOf(sources: Sources, messages: readonly StoredMail[]): Promis
 }
 
 /** A message keeps no customer's address. Once its customer is merged, today's address may not be the one that it went to. */
-async function mayHaveGoneElsewhere({ connection }: Sources, { state, address, username }: StoredMail) {
+async function mayHaveGoneElsewhere({ connection }: MailListDependencies, { state, address, username }: StoredMail) {
   if (address || !username || state === 'waiting') return false
   const kv = await connection.get(keyspace.user.key(username))
   const decoded = kv && keyspace.user.decode(kv.value)
   return decoded?.ok === true && decoded.value.mergedInto !== undefined
 }
 
-async function rowOf(sources: Sources, message: StoredMail): Promise<MailRow> {
+async function rowOf(sources: MailListDependencies, message: StoredMail): Promise<MailRow> {
   const { about, mailId, kind, state, queuedAt, changedAt, tries, problem, isSettled, dueAt } = message
   const { address, name } = await readerOf(sources, message)
   return {
@@ -86,7 +86,7 @@ async function rowOf(sources: Sources, message: StoredMail): Promise<MailRow> {
 
 /** Yields a list now, and again after each change of a setting, of the running tills, or of messages that `isAbout` wants. */
 export async function* follow(
-  { replica }: Sources,
+  { replica }: MailListDependencies,
   read: () => Promise<MailList>,
   isAbout: (changed: ReadonlySet<string>) => boolean,
   signal: AbortSignal | undefined,

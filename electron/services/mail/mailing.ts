@@ -9,13 +9,13 @@ import type { Server } from './failures'
 
 const { mail, mailing } = keyspace.config
 
-export type Mailing = ReturnType<typeof mailing.read>
+export type StoredMailing = ReturnType<typeof mailing.read>
 
 /** The venue's mail server, and what the tills have noted about it. */
 export interface MailSetup {
   server: Server | undefined
   serverRevision: number
-  mailing: Mailing
+  mailing: StoredMailing
   /** Holds while both are as they were read. */
   unchanged: Compare[]
 }
@@ -34,12 +34,12 @@ export async function readSetup(connection: Connection): Promise<MailSetup> {
   }
 }
 
-export const putMailing = (value: Mailing): Op => put(mailing.key(), mailing.encode(value))
+export const putMailing = (value: StoredMailing): Op => put(mailing.key(), mailing.encode(value))
 
 /** Changes some of the notes, and writes nothing if they stay the same. @throws Refusal `EDITED_MEANWHILE` */
 export async function changeMailing(
   connection: Connection,
-  change: (now: MailSetup) => Partial<Mailing>,
+  change: (now: MailSetup) => Partial<StoredMailing>,
 ): Promise<void> {
   for (let tries = 0; tries < editTries; tries++) {
     const now = await readSetup(connection)

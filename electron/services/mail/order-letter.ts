@@ -10,12 +10,12 @@ import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import { letterParts } from './letter-parts'
 import { orderMail } from './order-mail'
-import type { Writer } from './outbox'
+import type { MailTemplate } from './outbox'
 
 export type OrderSources = Uses<'connection' | 'replica' | 'clock'> & Service<'paper', 'pdf'>
 
 /** Writes the message that carries an order's documents, as the order stands when it is sent. */
-export const orderWriter = (sources: OrderSources): Writer =>
+export const orderWriter = (sources: OrderSources): MailTemplate =>
   orderMail.writer(async ({ orderId }, reader) => {
     const order = await readOrder(sources.connection, orderId)
     const papers = mailedPapers(order)

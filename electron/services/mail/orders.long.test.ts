@@ -27,12 +27,12 @@ import { workerCluster } from '../../tools/testing/worker-cluster'
 import { keepPromoterPages } from '../promoters/pages'
 import { forgotten, mailAbout } from './store'
 
-interface Customer {
+interface TestCustomer {
   name: string
   email: string
   language?: string
 }
-const german = (email: string): Customer => ({ name: 'Jana Roth', email, language: 'de' })
+const german = (email: string): TestCustomer => ({ name: 'Jana Roth', email, language: 'de' })
 
 const calendar = 'calendar text/calendar BEGI'
 
@@ -74,18 +74,18 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
   })
   afterAll(() => Promise.all([app[Symbol.asyncDispose](), server[Symbol.asyncDispose]()]))
 
-  async function known(customer: Customer): Promise<string> {
+  async function known(customer: TestCustomer): Promise<string> {
     const username = newId()
     const text = keyspace.user.encode({ ...customer, username, role: 'customer', state: 'active' })
     await keys.txn({ compare: [], success: [put(keyspace.user.key(username), text)] })
     return username
   }
-  async function held(customer?: Customer) {
+  async function held(customer?: TestCustomer) {
     const sale = newSale()
     await page.selling.hold({ ...sale, wanted: seats(slot++) })
     return { ...sale, buyer: customer && (await known(customer)) }
   }
-  const sell = async (customer?: Customer) =>
+  const sell = async (customer?: TestCustomer) =>
     (await page.selling.commit({ ...(await held(customer)), payments: cash(seatMinor) })).order.orderId
   const send = (orderId: string, address?: string) =>
     page.mail.send({ operationId: newId(), orderId, address })

@@ -1,14 +1,14 @@
 import type { z } from 'zod'
 import type { Language } from '#shared/base/language'
-import type { LetterBlock } from '#shared/mail/mail'
+import type { EmailBlock } from '#shared/mail/mail'
 import type { Op } from '../../cluster/etcd/model'
 import { absent, nested, put, remove } from '../../cluster/etcd/txn'
 import { keyspace, mailKey, outboxKey, type StoredMail } from '../../data/keyspace'
 
 /** The words of a message. The mail service adds the greeting and the venue's name, and makes plain text and HTML. */
-export interface Letter {
+export interface EmailContent {
   subject: string
-  body: LetterBlock[]
+  body: EmailBlock[]
   /** For a message that is not about an order: the sentence at its foot that says why it came. */
   why?: string | undefined
   /**
@@ -22,7 +22,7 @@ export interface Letter {
 }
 
 /** Whom a letter is written for. */
-export interface Reader {
+export interface MailRecipient {
   /** Absent where the message has only an address. */
   username?: string | undefined
   /** Set where only this shop vouches for the address: the letter may tell of nothing but its orders. */
@@ -35,10 +35,10 @@ export interface Reader {
 }
 
 /** Writes the letters of one kind. A capability hands it to `mail.addWriter`. */
-export interface Writer {
+export interface MailTemplate {
   kind: string
   /** @returns undefined where there is nothing to say any more: the message is dropped */
-  write(data: unknown, reader: Reader): Promise<Letter | undefined>
+  write(data: unknown, reader: MailRecipient): Promise<EmailContent | undefined>
 }
 
 /** A message as a service queues it. */
@@ -97,7 +97,7 @@ export function mailKind<S extends z.ZodType>(kind: string, shape: S) {
       }
       return nested({ compare: [absent(mailKey(message))], success: mailWrites(undefined, message) })
     },
-    writer: (write: (data: z.output<S>, reader: Reader) => Promise<Letter | undefined>): Writer => ({
+    writer: (write: (data: z.output<S>, reader: MailRecipient) => Promise<EmailContent | undefined>): MailTemplate => ({
       kind,
       write: (data, reader) => write(shape.parse(data), reader),
     }),

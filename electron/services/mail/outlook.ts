@@ -3,12 +3,12 @@ import { mailKey, type StoredMail } from '../../data/keyspace'
 import { settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { readSetup } from './mailing'
-import { dayMs, isAwaited, lapsesMs, type Queue } from './queue'
+import { dayMs, isAwaited, lapsesMs, type MailQueue } from './queue'
 import { stopOfVenue } from './stops'
 import { instantAt, mailAbout } from './store'
 
 export interface OutlookSources extends Uses<'connection' | 'replica' | 'clock' | 'terminalId'> {
-  queue: Queue
+  queue: MailQueue
 }
 
 /** News leaves this share of the day's limit to the messages that somebody is waiting for. */

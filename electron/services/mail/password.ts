@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { keepsPassword, type MailServer } from '#shared/mail/mail'
 import { backgroundJob } from '../../cluster/background-job'
-import { fileSecrets, keptIn, type SecretKeeper } from '../../cluster/data-folder'
+import { fileSecrets, keptIn, type SecretStore } from '../../cluster/data-folder'
 import { settingOf, venueFormatVersion } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Server } from './failures'
@@ -10,7 +10,7 @@ import { removeSharedPassword, wasSavedHere } from './shared-password'
 
 export interface PasswordOptions extends TerminalParts {
   ownDir: string
-  secrets?: SecretKeeper | undefined
+  secrets?: SecretStore | undefined
 }
 
 /** The mail server's password at this till. Its background job tells the other tills whether this one has it. */

@@ -4,14 +4,14 @@ import PostalMime from 'postal-mime'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { publicAddress } from '#shared/mail/mail'
-import type { SecretKeeper } from '../../cluster/data-folder'
+import type { SecretStore } from '../../cluster/data-folder'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { keyspace } from '../../data/keyspace'
 import { account } from '../../tools/testing/mail-server'
 import { startProvider } from '../../tools/testing/mail-server/provider'
 import { admin, openMailVenue } from '../../tools/testing/mail-venue'
 import { dayMs } from './queue'
-import type { Mail } from './service'
+import type { MailService } from './service'
 import { historyKeptMs } from './shared-password'
 import { instantAt, pauseMs } from './store'
 
@@ -19,7 +19,7 @@ const poll = <T>(read: () => T | Promise<T>) => expect.poll(read, { interval: 10
 const sent = { state: 'sent' }
 
 /** Lets a till do all that it would do now. */
-async function settle({ mail, caughtUp }: { mail: Mail; caughtUp(): Promise<unknown> }) {
+async function settle({ mail, caughtUp }: { mail: MailService; caughtUp(): Promise<unknown> }) {
   await caughtUp()
   for (const backgroundJob of mail.backgroundJobs) await backgroundJob.look()
 }
@@ -132,7 +132,7 @@ describe('a provider', () => {
 })
 
 describe('the password from level 5 on', () => {
-  const keyring: SecretKeeper = {
+  const keyring: SecretStore = {
     keptBy: async () => 'system',
     seal: async text => btoa(text),
     open: async text => atob(text),

@@ -1,24 +1,24 @@
 import { bulkhead } from 'cockatiel'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
-import { type Found, indexed, instantAt, keptMs, mailAbout } from './store'
+import { type VersionedMail, indexed, instantAt, keptMs, mailAbout } from './store'
 
 export const dayMs = 86_400_000
 
 export interface QueueState {
   /** In the order in which they go out. */
-  waiting: Found[]
+  waiting: VersionedMail[]
   /** When the server took each message of the last 24 hours, the oldest first. */
   takenMs: number[]
 }
 
 /** Somebody is waiting for it, as for a code or for tickets. */
-export const isAwaited = ({ value }: Found): boolean => value.neededBy === undefined
+export const isAwaited = ({ value }: VersionedMail): boolean => value.neededBy === undefined
 
-export const lapsesMs = ({ value: { notAfter, queuedAt } }: Found): number =>
+export const lapsesMs = ({ value: { notAfter, queuedAt } }: VersionedMail): number =>
   notAfter ? Date.parse(notAfter) : Date.parse(queuedAt) + keptMs
 
-function entryOf(found: Found) {
+function entryOf(found: VersionedMail) {
   const { state, problem, neededBy, changedAt } = found.value
   const isTaken =
     state === 'sent' || state === 'sending' || ['cut-off', 'returned'].includes(problem?.cause ?? '')
@@ -86,11 +86,11 @@ export function followQueue({ connection, replica, clock }: Uses<'connection' | 
         }),
       ),
     /** This till has changed a message, or found it changed, and its watch may not have said so yet. */
-    outdate: ({ value }: Found) => void changed.add(value.about),
+    outdate: ({ value }: VersionedMail) => void changed.add(value.about),
     close,
   }
 }
-export type Queue = ReturnType<typeof followQueue>
+export type MailQueue = ReturnType<typeof followQueue>
 
 /** Every till must find the same order, because the telephone list goes by it. */
-const byKey = ({ value: a }: Found, { value: b }: Found) => (a.about + a.mailId < b.about + b.mailId ? -1 : 1)
+const byKey = ({ value: a }: VersionedMail, { value: b }: VersionedMail) => (a.about + a.mailId < b.about + b.mailId ? -1 : 1)

@@ -6,9 +6,9 @@ import { keyspace, type StoredMail, type User } from '../../data/keyspace'
 import { settingOf, venueOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { reachable } from '../customers'
-import type { Reader } from './outbox'
+import type { MailRecipient } from './outbox'
 
-export interface Addressee extends Reader {
+export interface Addressee extends MailRecipient {
   /** Absent where the person has no usable address. */
   address: string | undefined
   name: string | undefined

@@ -5,7 +5,7 @@ import type { Order } from '#shared/orders/order'
 import { absent } from '../../cluster/etcd/txn'
 import { mailKey } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
-import type { Actor, Entry } from '../../terminal/audit-log'
+import type { Actor, AuditLogEntry } from '../../terminal/audit-log'
 import { hostOf } from '../../terminal/hosted'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
@@ -14,9 +14,9 @@ import { orderMail } from './order-mail'
 import { readerOf } from './readers'
 import { changeMail, settled } from './store'
 
-type Options = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
+type OrderMailDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
-interface Wanted {
+interface OrderMailRequest {
   order: Order
   mailId: string
   /** Somebody has typed it. */
@@ -32,7 +32,7 @@ const perStep = 50
  * @throws Refusal `NOT_FOUND`, `ORDER_IS`, `NO_MAIL_ADDRESS`
  */
 export async function sendOrder(
-  options: Options,
+  options: OrderMailDependencies,
   by: Actor,
   { operationId, orderId, address }: Input<'mail', 'send'>,
 ): Promise<void> {
@@ -47,15 +47,15 @@ export async function sendOrder(
  * Does the same for many orders, in few steps. A `mailId` is queued only once, for as long as its message is kept.
  * @returns the ids of the orders that get none, for lack of an address or of documents
  */
-export async function sendOrders(options: Options, by: Actor, all: readonly Wanted[]): Promise<Set<string>> {
+export async function sendOrders(options: OrderMailDependencies, by: Actor, all: readonly OrderMailRequest[]): Promise<Set<string>> {
   const unwritten = new Set<string>()
-  const orNone = (wanted: Wanted) =>
+  const orNone = (wanted: OrderMailRequest) =>
     messageFor(options, by, wanted).catch((error: unknown) => {
       if (!isRefusal(error, 'NO_MAIL_ADDRESS') && !isRefusal(error, 'ORDER_IS')) throw error
       unwritten.add(wanted.order.orderId)
     })
   // All are made before the first is queued, because sending would slow the making.
-  const messages: Message[] = []
+  const messages: OrderMailMessage[] = []
   for (let from = 0; from < all.length; from += perStep)
     for (const message of await Promise.all(all.slice(from, from + perStep).map(orNone)))
       if (message) messages.push(message)
@@ -64,7 +64,7 @@ export async function sendOrders(options: Options, by: Actor, all: readonly Want
   return unwritten
 }
 
-async function queueTogether(options: Options, messages: readonly Message[]): Promise<void> {
+async function queueTogether(options: OrderMailDependencies, messages: readonly OrderMailMessage[]): Promise<void> {
   const [entry, ...moreEntries] = messages.map(message => message.entry)
   if (!entry) return
   const compare = messages.map(({ key }) => absent(key))
@@ -75,10 +75,10 @@ async function queueTogether(options: Options, messages: readonly Message[]): Pr
   else if (messages.length > 1) for (const message of messages) await queueTogether(options, [message])
 }
 
-type Message = NonNullable<Awaited<ReturnType<typeof messageFor>>>
+type OrderMailMessage = NonNullable<Awaited<ReturnType<typeof messageFor>>>
 
 /** Undefined if this message was queued before, or another is on its way to the same address. */
-async function messageFor(options: Options, by: Actor, { order, mailId, address: typed }: Wanted) {
+async function messageFor(options: OrderMailDependencies, by: Actor, { order, mailId, address: typed }: OrderMailRequest) {
   const { connection, clock, replica } = options
   const terminalId = hostOf(replica.state, options.terminalId)
   const { orderId, number, status, buyer: username, language } = order
@@ -99,7 +99,7 @@ async function messageFor(options: Options, by: Actor, { order, mailId, address:
     : last?.isCorrection
   const message = { mailId, orderId, to, isCorrection, language, terminalId, at: instantOf(clock) }
   const key = mailKey({ about: orderId, mailId })
-  const entry: Entry = { actor: by.username, action: 'mail-queued', subject: key, detail: { number } }
+  const entry: AuditLogEntry = { actor: by.username, action: 'mail-queued', subject: key, detail: { number } }
   return {
     key,
     entry,

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { backgroundJob } from '../../cluster/background-job'
-import type { Shelf, StoredMail } from '../../data/keyspace'
+import type { MailFolder, StoredMail } from '../../data/keyspace'
 import { settingOf } from '../../data/replica'
 import { slowestClockMs } from '../../terminal/venue-clock'
 import { doubtRestored } from './after-restore'
@@ -10,10 +10,10 @@ import { type MailSetup, readSetup } from './mailing'
 import { afterItsTime } from './order-address'
 import { roomAtMs } from './outlook'
 import type { Password } from './password'
-import { isAwaited, lapsesMs, type Queue } from './queue'
+import { isAwaited, lapsesMs, type MailQueue } from './queue'
 import { openSmtp } from './smtp'
 import { blamed, canSignIn, restMs, stopsAt } from './stops'
-import { ended, type Found, keptMs, onShelf, readMail, replaceMail } from './store'
+import { ended, type VersionedMail, keptMs, onShelf, readMail, replaceMail } from './store'
 
 /** How long a message is left to the till that queued it: only that till can attach the original of its receipt. */
 const firstTurnMs = 20_000
@@ -21,13 +21,13 @@ const firstTurnMs = 20_000
 const farewellMs = 3_000
 const longestSleepMs = 6 * 3_600_000
 
-type Options = Omit<Courier, 'signal' | 'smtp'> & { queue: Queue; password: Password }
+type MailSenderOptions = Omit<Courier, 'signal' | 'smtp'> & { queue: MailQueue; password: Password }
 
 /**
  * Does what is due in the outbox, one message at a time. It wakes when a message or a setting changes, and
  * when the next message is due.
  */
-export function keepSending(options: Options, onSent: () => void) {
+export function keepSending(options: MailSenderOptions, onSent: () => void) {
   const { connection, replica, clock, terminalId, writers, queue, password } = options
   const stopped = new AbortController()
   const courier = { ...options, smtp: openSmtp(), signal: stopped.signal }
@@ -38,7 +38,7 @@ export function keepSending(options: Options, onSent: () => void) {
   const aheadMs = () => clock.now() - slowestClockMs(replica.state.presences, clock.now())
 
   /** Calls `act` for each message that has been due for `afterMs`. @returns when the shelf next needs a look */
-  async function each(shelf: Shelf, afterMs: number, act: (found: Found) => Promise<void>): Promise<number> {
+  async function each(shelf: MailFolder, afterMs: number, act: (found: VersionedMail) => Promise<void>): Promise<number> {
     for await (const { key, dueMs } of onShelf(connection, shelf)) {
       if (dueMs + afterMs > clock.now()) return dueMs + afterMs
       if (isClosing) break
@@ -48,15 +48,15 @@ export function keepSending(options: Options, onSent: () => void) {
     return Number.POSITIVE_INFINITY
   }
 
-  const becomes = (next: (message: StoredMail) => StoredMail | undefined) => async (found: Found) =>
+  const becomes = (next: (message: StoredMail) => StoredMail | undefined) => async (found: VersionedMail) =>
     void (await replaceMail(connection, found, next(found.value)))
   const drop = becomes(message => ended(message, 'dropped', clock.now(), { cause: 'outdated' }))
-  const forget = async (found: Found) =>
+  const forget = async (found: VersionedMail) =>
     void (await replaceMail(connection, found, await afterItsTime(options, found.value)))
   const doubt = becomes(message => ended(message, 'uncertain', clock.now(), { cause: 'cut-off' }))
 
   /** From when on this till may try a message. @param roomMs from when on the day's limit has room for news */
-  function turnAtMs(found: Found, setup: MailSetup, roomMs: number): number {
+  function turnAtMs(found: VersionedMail, setup: MailSetup, roomMs: number): number {
     const { kind, tries, queuedAt, dueAt = queuedAt, terminalId: first = terminalId } = found.value
     // A kind of a later release is left to the tills of that release.
     if (!writers.some(writer => writer.kind === kind)) return Number.POSITIVE_INFINITY
@@ -98,7 +98,7 @@ export function keepSending(options: Options, onSent: () => void) {
     return nextMs
   }
 
-  async function send(setup: MailSetup, server: Server, found: Found): Promise<void> {
+  async function send(setup: MailSetup, server: Server, found: VersionedMail): Promise<void> {
     // The cluster may have been restored since this round began. `deliver` leaves a message that has changed.
     await doubtRestored(options)
     if (isClosing) return

@@ -10,7 +10,7 @@ import { changedOrderWriters } from './changed-orders'
 import { framed } from './compose'
 import { follow, orderList, outboxList } from './lists'
 import { type OrderSources, orderWriter } from './order-letter'
-import type { Writer } from './outbox'
+import type { MailTemplate } from './outbox'
 import { type Outlook, readOutlook, readStop } from './outlook'
 import { keepPassword, type PasswordOptions } from './password'
 import { followQueue } from './queue'
@@ -21,7 +21,7 @@ import { serverSettings } from './settings'
 import { changeMail, ended, readMail, settled } from './store'
 
 /** Sends what services have put into the outbox, and says what has become of it. */
-export interface Mail
+export interface MailService
   extends Service<
     'mail',
     'send' | 'letter' | 'again' | 'allAgain' | 'setPublicAddress' | 'settle' | 'server' | 'setServer' | 'test'
@@ -29,7 +29,7 @@ export interface Mail
   ofOrder(input: { orderId: string }, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
   outbox(input: unknown, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
   /** Teaches the till to write a kind of message that another service queues. */
-  addWriter(writer: Writer): void
+  addWriter(writer: MailTemplate): void
   /** Calls `stop` with a letter's token when its reader has unsubscribed by email. Anybody can send any token. */
   onUnsubscribe(stop: (token: string) => Promise<void>): void
   /** Why the venue's messages wait, if they do. */
@@ -47,7 +47,7 @@ export interface MailOptions extends PasswordOptions, OrderSources {
   silenceMs?: number | undefined
 }
 
-export function createMail(given: MailOptions): Mail {
+export function createMail(given: MailOptions): MailService {
   const { connection, replica, clock, silenceMs = 45_000 } = given
   const writers = [orderWriter(given), ...changedOrderWriters(given)]
   const options = { ...given, writers, silenceMs, queue: followQueue(given), password: keepPassword(given) }

@@ -2,10 +2,10 @@ import { Readable } from 'node:stream'
 import { isDeepStrictEqual } from 'node:util'
 import type SmtpConnection from 'nodemailer/lib/smtp-connection'
 import type { MailProblem } from '#shared/mail/mail'
-import { type Failure, problemOf, type Server, trustOf } from './failures'
+import { type SmtpError, problemOf, type Server, trustOf } from './failures'
 
 /** `waiting`: the server certainly has not taken the message, and may take it later. */
-export type Outcome =
+export type SmtpOutcome =
   | { state: 'sent'; problem?: undefined }
   | { state: 'waiting' | 'bounced' | 'uncertain'; problem: MailProblem }
 
@@ -29,7 +29,7 @@ const lingerMs = 5_000
 /** Hands messages to a server, one at a time and over one connection. */
 export interface Smtp {
   /** @throws what `content` or `beforeEnd` throws; the message has not gone out then */
-  handOver(server: Server, handover: Handover): Promise<Outcome>
+  handOver(server: Server, handover: Handover): Promise<SmtpOutcome>
   close(): void
 }
 
@@ -44,7 +44,7 @@ export function openSmtp(): Smtp {
   }
   const close = () => take()?.quit()
 
-  async function handOver(server: Server, handover: Handover): Promise<Outcome> {
+  async function handOver(server: Server, handover: Handover): Promise<SmtpOutcome> {
     if (!isDeepStrictEqual(idle?.server, server)) close()
     const used = take()
     const smtp = used ?? (await connectionTo(server, handover.silenceMs))
@@ -96,12 +96,12 @@ async function talk(smtp: SmtpConnection, server: Server, handover: Handover, is
       throw new Error('The message was not ended')
     }
   }
-  let end = (_?: Failure | null) => {}
+  let end = (_?: SmtpError | null) => {}
   const giveUp = () => end(Object.assign(new Error('Gave up waiting'), { code: 'ETIMEDOUT' }))
   const limit = setTimeout(giveUp, silencesAtMost * silenceMs)
-  const failure = await new Promise<Failure | null | undefined>(resolve => {
+  const failure = await new Promise<SmtpError | null | undefined>(resolve => {
     end = resolve
-    const next = (step: () => void) => (error?: Failure | null) => (error ? end(error) : step())
+    const next = (step: () => void) => (error?: SmtpError | null) => (error ? end(error) : step())
     const envelope = { from: server.sender, to: [address] }
     const send = () => smtp.send(envelope, Readable.from(message(), { objectMode: false }), end)
     const signIn = () => smtp.login({ user: server.user, pass: server.mailPassword }, next(send))
@@ -119,7 +119,7 @@ async function talk(smtp: SmtpConnection, server: Server, handover: Handover, is
   throw ours.thrown
 }
 
-function outcomeOf(failure: Failure | null | undefined, mayHaveEnded: boolean): Outcome {
+function outcomeOf(failure: SmtpError | null | undefined, mayHaveEnded: boolean): SmtpOutcome {
   if (!failure) return { state: 'sent' }
   const problem = problemOf(failure)
   if (mayHaveEnded && failure.code !== 'EMESSAGE')

@@ -1,10 +1,10 @@
 import type { MailCause, MailProblem, MailStop } from '#shared/mail/mail'
 import type { Uses } from '../../terminal/uses'
 import { withoutAddresses } from './failures'
-import { changeMailing, type Mailing, type MailSetup } from './mailing'
+import { changeMailing, type StoredMailing, type MailSetup } from './mailing'
 import { instantAt, pauseMs } from './store'
 
-type Options = Uses<'connection' | 'clock' | 'terminalId'>
+type MailStopDependencies = Uses<'connection' | 'clock' | 'terminalId'>
 
 /** How long a till tries no other message after the server or the cluster could not be reached. */
 export const restMs = 30_000
@@ -23,7 +23,7 @@ export const blamed: Partial<Record<MailCause, 'account' | 'password' | 'way'>> 
   certificate: 'way',
 }
 
-export const stopsAt = ({ stops }: Mailing, terminalId: string) =>
+export const stopsAt = ({ stops }: StoredMailing, terminalId: string) =>
   [stops.house, stops[terminalId]].filter(stop => stop !== undefined)
 
 /**
@@ -32,7 +32,7 @@ export const stopsAt = ({ stops }: Mailing, terminalId: string) =>
  * @returns for how long
  */
 export async function stopSending(
-  { connection, clock, terminalId }: Options,
+  { connection, clock, terminalId }: MailStopDependencies,
   tried: MailSetup,
   { cause, answer }: MailProblem,
 ): Promise<number> {
@@ -52,7 +52,7 @@ export async function stopSending(
 }
 
 /** The server has taken a message from this till. */
-export const endStops = ({ connection, terminalId }: Options): Promise<void> =>
+export const endStops = ({ connection, terminalId }: MailStopDependencies): Promise<void> =>
   changeMailing(connection, ({ mailing }) => {
     const { house: _house, [terminalId]: _own, ...stops } = mailing.stops
     return { stops }

@@ -2,12 +2,12 @@ import { Refusal } from '#shared/contract/refusals'
 import type { MailProblem, MailState } from '#shared/mail/mail'
 import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { getPrefix, maxOps, rangeAt, unchanged } from '../../cluster/etcd/txn'
-import { keyspace, mailKey, type Shelf, type StoredMail } from '../../data/keyspace'
+import { keyspace, mailKey, type MailFolder, type StoredMail } from '../../data/keyspace'
 import type { Versioned } from '../../data/replica'
 import { editTries } from '../../terminal/edit-record'
 import { mailWrites } from './outbox'
 
-export type Found = Versioned<StoredMail>
+export type VersionedMail = Versioned<StoredMail>
 
 /** A message waits this long at most, and keeps its address this long after it has ended. */
 export const keptMs = 30 * 86_400_000
@@ -18,7 +18,7 @@ export const pauseMs = (tries: number): number => Math.min(2 ** (tries - 1), 60)
 export const instantAt = (ms: number): string => new Date(ms).toISOString()
 
 /** Undefined for a message that this release cannot read or must not change. */
-export function foundIn(kv: KeyValue | undefined): Found | undefined {
+export function foundIn(kv: KeyValue | undefined): VersionedMail | undefined {
   const decoded = kv && keyspace.mail.decode(kv.value)
   return kv && decoded?.ok && !decoded.readOnly
     ? { value: decoded.value, modRevision: kv.modRevision }
@@ -28,9 +28,9 @@ export function foundIn(kv: KeyValue | undefined): Found | undefined {
 export const readMail = async (connection: Connection, key: string) => foundIn(await connection.get(key))
 
 /** The messages of orders or users. */
-export async function mailAbout(connection: Connection, about: string | readonly string[]): Promise<Found[]> {
+export async function mailAbout(connection: Connection, about: string | readonly string[]): Promise<VersionedMail[]> {
   const reads = [about].flat().map(one => getPrefix(keyspace.mail.prefix(one)))
-  const all: Found[] = []
+  const all: VersionedMail[] = []
   while (reads.length > 0) {
     const { results } = await connection.txn({ compare: [], success: reads.splice(0, maxOps) })
     all.push(...results.flatMap((_, n) => rangeAt(results, n).kvs).flatMap(kv => foundIn(kv) ?? []))
@@ -45,7 +45,7 @@ export function indexed({ key }: KeyValue): { key: string; about: string; dueMs:
 }
 
 /** The messages on a shelf, in the order in which they are due. */
-export async function* onShelf(connection: Connection, shelf: Shelf) {
+export async function* onShelf(connection: Connection, shelf: MailFolder) {
   for await (const { kvs } of connection.pages(keyspace.outbox.prefix(shelf), { pageSize: 50 }))
     yield* kvs.map(indexed)
 }
@@ -56,7 +56,7 @@ export async function* onShelf(connection: Connection, shelf: Shelf) {
  */
 export async function replaceMail(
   connection: Connection,
-  { value, modRevision }: Found,
+  { value, modRevision }: VersionedMail,
   next: StoredMail | undefined,
 ): Promise<number | undefined> {
   const { succeeded, revision } = await connection.txn({

@@ -1,5 +1,5 @@
 import type { MoveEffects } from '#shared/moves/contract'
-import { type Obstacle, obstacleOf } from '#shared/moves/obstacles'
+import { type MoveObstacle, obstacleOf } from '#shared/moves/obstacles'
 import { keyspace } from '../../data/keyspace'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'
@@ -26,7 +26,7 @@ export function effectsOf(survey: Survey): MoveEffects {
  * A move never takes a place out of a basket: its customer may have handed over the money, or a card may be charged
  * for an exchange. It waits until the basket is sold or let go.
  */
-export function obstaclesTo({ before, target, standing, concerned }: Survey): Obstacle[] {
+export function obstaclesTo({ before, target, standing, concerned }: Survey): MoveObstacle[] {
   const tills = concerned.flatMap(({ claim }) => (claim?.state === 'hold' ? [claim.terminalId] : []))
   const missing = concerned.filter(({ claim }) => claim?.state === 'block').length
   return [

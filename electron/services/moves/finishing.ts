@@ -7,8 +7,8 @@ import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, seatLeftFor } from '../../data/keyspace'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
-import { fitTogether, type Limits, type OrderMove, orderMoves } from './order-steps'
-import { type Claimed, ownerOf, type Performance, readOwners, readPerformance } from './reading'
+import { fitTogether, type MoveLimits, type OrderMove, orderMoves } from './order-steps'
+import { type Claimed, ownerOf, type PerformanceToMove, readOwners, readPerformance } from './reading'
 
 /** Completes the moves that had too many orders for one transaction: this terminal's, and those of one that is gone. */
 export interface Finishing extends BackgroundJob {
@@ -16,7 +16,7 @@ export interface Finishing extends BackgroundJob {
   finish(eventId: string): Promise<void>
 }
 
-type FinishingOptions = TerminalParts & Limits
+type FinishingOptions = TerminalParts & MoveLimits
 
 export function createFinishing(options: FinishingOptions): Finishing {
   const { replica, terminalId, log } = options
@@ -71,7 +71,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
  * any terminal can go on, and a ticket that was refunded or swapped meanwhile is taken as it is now.
  * @returns whether anything was written
  */
-async function goOn(options: FinishingOptions, performance: Performance, move: EventMove): Promise<boolean> {
+async function goOn(options: FinishingOptions, performance: PerformanceToMove, move: EventMove): Promise<boolean> {
   const { kv, event, claims } = performance
   const kept = [...claims.values()].filter(({ claim }) => seatLeftFor(claim))
   const newSeats = new Map(kept.flatMap(block => guestFor(performance, block)))
@@ -97,7 +97,7 @@ async function goOn(options: FinishingOptions, performance: Performance, move: E
 }
 
 /** The seat that a kept block waits for, unless it was given back. Whoever took it after the move may keep it. */
-function guestFor({ claims }: Performance, block: Claimed): [string, Slot][] {
+function guestFor({ claims }: PerformanceToMove, block: Claimed): [string, Slot][] {
   const left = seatLeftFor(block.claim)
   const old = left && claims.get(slotKey(left))
   return old && ownerOf(old) && old.kv.createRevision < block.kv.modRevision ? [[slotKey(old), block]] : []
@@ -106,7 +106,7 @@ function guestFor({ claims }: Performance, block: Claimed): [string, Slot][] {
 /** Stops at the first transaction that somebody else was faster than. */
 async function moveOrders(
   { auditLog, ordersAtOnce }: FinishingOptions,
-  { kv }: Performance,
+  { kv }: PerformanceToMove,
   moves: OrderMove[],
 ): Promise<boolean> {
   let eventRevision = kv.modRevision
@@ -125,7 +125,7 @@ async function moveOrders(
   return eventRevision !== kv.modRevision
 }
 
-function inBatches(limits: Limits, moves: readonly OrderMove[]): [OrderMove, ...OrderMove[]][] {
+function inBatches(limits: MoveLimits, moves: readonly OrderMove[]): [OrderMove, ...OrderMove[]][] {
   const batches: [OrderMove, ...OrderMove[]][] = []
   for (const move of moves) {
     const last = batches.at(-1)

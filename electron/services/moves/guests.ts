@@ -1,16 +1,16 @@
-import type { MovedGuests, TicketOwner } from '#shared/moves/contract'
+import type { MovedCustomers, TicketOwner } from '#shared/moves/contract'
 import { movesOf, namedPlaceOf, seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import type { Customers } from '../customers'
-import { type Performance, type Reading, readOwners } from './reading'
+import { type PerformanceToMove, type MoveReadDependencies, readOwners } from './reading'
 
-export type Buyers = Pick<Customers, 'named'>
+export type BuyerLookup = Pick<Customers, 'named'>
 
 /** Returns a function that says whose each of these orders is. */
 export async function ownersOf(
-  buyers: Buyers,
+  buyers: BuyerLookup,
   orders: readonly Order[],
 ): Promise<(order: Order) => TicketOwner> {
   const known = await buyers.named(orders.flatMap(({ buyer }) => buyer ?? []))
@@ -24,9 +24,9 @@ export async function ownersOf(
 
 /** Everybody who has a ticket for the performance that a move changed, by the number of their order. */
 export async function movedGuests(
-  options: Reading & { buyers: Buyers },
-  performance: Performance,
-): Promise<MovedGuests[]> {
+  options: MoveReadDependencies & { buyers: BuyerLookup },
+  performance: PerformanceToMove,
+): Promise<MovedCustomers[]> {
   const { event, claims } = performance
   if (!event.move?.hasGuests) return []
   const read = await readOwners(options, performance, claims.values())
@@ -44,7 +44,7 @@ export async function movedGuests(
 }
 
 /** Leaves out a ticket that was moved back to where its paper says. */
-function movedTickets(order: Order, eventId: string): MovedGuests['tickets'] {
+function movedTickets(order: Order, eventId: string): MovedCustomers['tickets'] {
   return keptLines(order).flatMap(line => {
     const moves = line.eventId === eventId ? movesOf(order, line) : []
     const onPaper = seatOnPaper(order, line)

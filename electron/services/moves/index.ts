@@ -1,12 +1,12 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Customers } from '../customers'
-import type { Limits } from './order-steps'
+import type { MoveLimits } from './order-steps'
 import { createMoves } from './service'
 
 export const movesCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & Limits & { customers: Customers }) => ({
+  start: (terminal: Terminal & MoveLimits & { customers: Customers }) => ({
     moves: createMoves({ ...terminal, buyers: terminal.customers }),
   }),
   backgroundJobs: ({ moves }) => [moves.finishing],

@@ -10,7 +10,7 @@ import type { Actor, AdministrativeStep } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 import { heldBack } from '../events'
 import type { OrderRecord } from '../orders'
-import { fitTogether, type Limits, orderMoves, weightOf } from './order-steps'
+import { fitTogether, type MoveLimits, orderMoves, weightOf } from './order-steps'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'
 import { noNewClaims } from './untouched'
@@ -27,7 +27,7 @@ export interface NewSeat {
  * @throws Refusal `NOT_MOVED` if it is too large even so; `UPDATE_NEEDED`
  */
 export function moveStep(
-  options: Uses<'terminalId' | 'clock'> & Limits,
+  options: Uses<'terminalId' | 'clock'> & MoveLimits,
   by: Actor,
   move: { operationId: string; survey: Survey; orders: readonly OrderRecord[]; newSeats: readonly NewSeat[] },
 ): AdministrativeStep {

@@ -6,7 +6,7 @@ import type { Compare, Op } from '../../cluster/etcd/model'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { claimsOf } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
-import type { Actor, Entry } from '../../terminal/audit-log'
+import type { Actor, AuditLogEntry } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 import { type OrderRecord, putOrder } from '../orders'
 import type { Arrangement } from './reading'
@@ -15,7 +15,7 @@ import { wordsAt } from './survey'
 /** The part of a transaction that moves one order's tickets. It compares the order, so it never undoes a refund. */
 export interface OrderMove {
   compare: Compare
-  entry: Entry
+  entry: AuditLogEntry
   /** @param record the number of the audit record that `entry` becomes */
   ops(record: number): Op[]
   weight: Weight
@@ -41,14 +41,14 @@ export function weightOf(ops: readonly Op[]): Weight {
 /** etcd takes 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
 const atMost = { bytes: 1_300_000, orderWithClaims: 1_500_000, opsBesideOrders: 2_400, opsAlone: 4_050 }
 
-export interface Limits {
+export interface MoveLimits {
   /** How many orders move in one transaction (80). The campaign lowers it, so that its moves take several. */
   ordersAtOnce?: number | undefined
 }
 
 /** Whether one transaction carries these moves and `beside` them some other writes. */
 export function fitTogether(
-  { ordersAtOnce = 80 }: Limits,
+  { ordersAtOnce = 80 }: MoveLimits,
   moves: readonly OrderMove[],
   beside: Weight = { ops: 0, bytes: 0 },
 ): boolean {

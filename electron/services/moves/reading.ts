@@ -1,7 +1,7 @@
 import type { Area, Event, PlanVersionId } from '#shared/events/event'
 import type { PlanVersion } from '#shared/halls/halls'
 import type { Section } from '#shared/halls/venue'
-import { type Seating, type Slot, seatingOf, slotKey } from '#shared/moves/seating'
+import { type EventSeating, type Slot, seatingOf, slotKey } from '#shared/moves/seating'
 import { allUnder } from '../../cluster/etcd/all-under'
 import type { KeyValue } from '../../cluster/etcd/model'
 import { type Claim, keyspace, planKey } from '../../data/keyspace'
@@ -10,7 +10,7 @@ import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { type OrderRecord, readOrders } from '../orders'
 
-export type Reading = Uses<'connection' | 'replica'>
+export type MoveReadDependencies = Uses<'connection' | 'replica'>
 
 /** A taken place. `claim` is undefined if it cannot be read. */
 export interface Claimed extends Slot {
@@ -22,11 +22,11 @@ export interface Claimed extends Slot {
 export interface Arrangement {
   plan: PlanVersion | undefined
   areas: ReadonlyMap<string, Area>
-  seating: Seating
+  seating: EventSeating
 }
 
 /** A performance as the cluster had it at `revision`. */
-export interface Performance extends Arrangement {
+export interface PerformanceToMove extends Arrangement {
   revision: number
   kv: KeyValue
   event: Event
@@ -36,7 +36,7 @@ export interface Performance extends Arrangement {
 }
 
 /** The version that a performance moves to. */
-export interface Target {
+export interface MoveTarget {
   kv: KeyValue
   plan: PlanVersion
   sections: readonly Section[]
@@ -44,9 +44,9 @@ export interface Target {
 
 /** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
 export async function readPerformance(
-  { connection, replica }: Reading,
+  { connection, replica }: MoveReadDependencies,
   eventId: string,
-): Promise<Performance> {
+): Promise<PerformanceToMove> {
   const key = keyspace.event.key(eventId)
   const { kvs, revision } = await connection.range(key, `${key}\0`)
   const kv = found(kvs[0], 'event', eventId)
@@ -79,7 +79,7 @@ export function arrangementOf(
 }
 
 /** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
-export async function readTarget({ connection, replica }: Reading, id: PlanVersionId): Promise<Target> {
+export async function readTarget({ connection, replica }: MoveReadDependencies, id: PlanVersionId): Promise<MoveTarget> {
   const kv = found(await connection.get(planKey(id)), 'plan', id.layoutId)
   const plan = keyspace.plan.read(kv)
   await replica.reached(kv.modRevision)
@@ -93,8 +93,8 @@ export async function readTarget({ connection, replica }: Reading, id: PlanVersi
 
 /** The orders that own these claims, as they were at the performance's revision. @throws Refusal `UNREADABLE` */
 export async function readOwners(
-  { connection }: Reading,
-  { revision }: Performance,
+  { connection }: MoveReadDependencies,
+  { revision }: PerformanceToMove,
   claims: Iterable<Claimed>,
 ): Promise<OrderRecord[]> {
   return readOrders(

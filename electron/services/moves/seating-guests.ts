@@ -1,20 +1,20 @@
 import type { MoveChoices, MovePreview } from '#shared/moves/contract'
 import { movesOf } from '#shared/moves/moved-tickets'
 import { obstacleOf } from '#shared/moves/obstacles'
-import { type Party, partiesOf } from '#shared/moves/parties'
-import { type Choices, confirmed, proposalsFor } from '#shared/moves/proposals'
+import { type SeatedParty, partiesOf } from '#shared/moves/parties'
+import { type ChosenSlots, confirmed, proposalsFor } from '#shared/moves/proposals'
 import { type EventSeat, isWheelchair, slotKey, slotOf, ticketWords } from '#shared/moves/seating'
 import type { NamedPlace, Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { OrderRecord } from '../orders'
 import { effectsOf } from './effects'
-import { type Buyers, ownersOf } from './guests'
+import { type BuyerLookup, ownersOf } from './guests'
 import type { NewSeat } from './move-step'
 import type { Survey } from './survey'
 
 /** What a manager sees before a move: its effects, and the proposals for each party, in the order of their seats. */
 export async function previewOf(
-  buyers: Buyers,
+  buyers: BuyerLookup,
   survey: Survey,
   read: readonly OrderRecord[],
   choices: MoveChoices,
@@ -60,7 +60,7 @@ export function chosenSeats(survey: Survey, read: readonly OrderRecord[], choice
   )
 }
 
-function partiesIn({ before, after, fateOf }: Survey, order: Order): Party[] {
+function partiesIn({ before, after, fateOf }: Survey, order: Order): SeatedParty[] {
   const isHere = ({ eventId }: { eventId: string }) => eventId === before.event.eventId
   const kept = keptLines(order).filter(isHere)
   const seats = kept.flatMap(line => before.seating.at(line) ?? [])
@@ -74,7 +74,7 @@ function partiesIn({ before, after, fateOf }: Survey, order: Order): Party[] {
   )
 }
 
-const byParty = (choices: MoveChoices): Choices => new Map(choices.map(one => [one.partyId, one.seats]))
+const byParty = (choices: MoveChoices): ChosenSlots => new Map(choices.map(one => [one.partyId, one.seats]))
 
 function named(seat: EventSeat): NamedPlace {
   const { areaName, placeLabel, door } = ticketWords(seat)

@@ -10,10 +10,10 @@ import type { TerminalParts } from '../../terminal/uses'
 import { drawingOf } from './drawing'
 import { effectsOf, obstaclesTo } from './effects'
 import { createFinishing, type Finishing } from './finishing'
-import { type Buyers, movedGuests } from './guests'
+import { type BuyerLookup, movedGuests } from './guests'
 import { moveStep } from './move-step'
-import type { Limits } from './order-steps'
-import { readOwners, readPerformance, readTarget, type Target } from './reading'
+import type { MoveLimits } from './order-steps'
+import { readOwners, readPerformance, readTarget, type MoveTarget } from './reading'
 import { chosenSeats, previewOf } from './seating-guests'
 import { surveyOf } from './survey'
 
@@ -22,8 +22,8 @@ export interface Moves extends Service<'moves'> {
   readonly finishing: Finishing
 }
 
-interface MovesOptions extends TerminalParts, Limits {
-  buyers: Buyers
+interface MovesOptions extends TerminalParts, MoveLimits {
+  buyers: BuyerLookup
 }
 
 /** How often a move is planned anew because a till sold or changed something that it relies on. */
@@ -34,7 +34,7 @@ export function createMoves(options: MovesOptions): Moves {
   const finishing = createFinishing(options)
   const { finish } = finishing
 
-  async function survey(eventId: string, target: Target, by: Actor = { username: terminalId }) {
+  async function survey(eventId: string, target: MoveTarget, by: Actor = { username: terminalId }) {
     const performance = await readPerformance(options, eventId)
     return surveyOf({ state: replica.state, by }, performance, target)
   }
@@ -107,7 +107,7 @@ const isOn = (event: Event, plan: PlanVersionId) =>
   event.plan !== undefined && planKey(event.plan) === planKey(plan)
 
 /** An event without a plan belongs to the hall that has one of its sections. */
-function couldUse({ event, areas }: EventInventory, { plan }: Target): boolean {
+function couldUse({ event, areas }: EventInventory, { plan }: MoveTarget): boolean {
   const hallId = event?.value.plan?.hallId
   return hallId === undefined ? plan.sections.some(({ areaId }) => areas.has(areaId)) : hallId === plan.hallId
 }

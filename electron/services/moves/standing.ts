@@ -1,36 +1,36 @@
 import { type Area, placeCount } from '#shared/events/event'
 import type { StandingArea } from '#shared/halls/plan'
 import type { MoveEffects } from '#shared/moves/contract'
-import { type Obstacle, obstacleOf } from '#shared/moves/obstacles'
+import { type MoveObstacle, obstacleOf } from '#shared/moves/obstacles'
 import { slotKey } from '#shared/moves/seating'
 import type { Op } from '../../cluster/etcd/model'
 import { put, remove } from '../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { planCapacity } from '../events'
-import type { Claimed, Performance, Target } from './reading'
+import type { Claimed, PerformanceToMove, MoveTarget } from './reading'
 
-type Standing = Area & { kind: 'general-admission' }
+type GeneralAdmissionArea = Area & { kind: 'general-admission' }
 
 /** What a move makes of a performance's standing areas. `ops` writes their blocks. */
 export interface StandingChange {
-  areas: Standing[]
+  areas: GeneralAdmissionArea[]
   ops: Op[]
   effects: MoveEffects['standing']
-  obstacles: Obstacle[]
+  obstacles: MoveObstacle[]
 }
 
 /**
  * A standing area follows the plan only where the two plans differ. So an area that a manager added, resized or renamed
  * for this performance stays as it is.
  */
-export function standingChange(by: Actor, performance: Performance, { plan }: Target): StandingChange {
+export function standingChange(by: Actor, performance: PerformanceToMove, { plan }: MoveTarget): StandingChange {
   const { eventId } = performance.event
   const change: StandingChange = { areas: [], ops: [], effects: [], obstacles: [] }
-  const claimsIn = ({ areaId }: Standing) =>
+  const claimsIn = ({ areaId }: GeneralAdmissionArea) =>
     [...performance.claims.values()].filter(one => one.areaId === areaId)
 
-  function resized(area: Standing, wanted: number): Standing {
+  function resized(area: GeneralAdmissionArea, wanted: number): GeneralAdmissionArea {
     const isClaimed = (slot: number) => performance.claims.has(slotKey({ areaId: area.areaId, slot }))
     const before = (area.withdrawn ?? []).filter(isClaimed)
     const planned = planCapacity({ capacity: area.capacity, withdrawn: before }, wanted, isClaimed)
@@ -51,7 +51,7 @@ export function standingChange(by: Actor, performance: Performance, { plan }: Ta
     return { ...area, capacity, withdrawn }
   }
 
-  function drop(area: Standing): void {
+  function drop(area: GeneralAdmissionArea): void {
     const claims = claimsIn(area)
     const taken = claims.filter(one => !isPlainBlock(one)).length
     if (taken > 0) change.obstacles.push(obstacleOf('standing', taken, [area.name]))

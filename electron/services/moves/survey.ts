@@ -1,31 +1,31 @@
 import type { Area } from '#shared/events/event'
 import { areaIdOf } from '#shared/halls/venue'
 import { saySame } from '#shared/moves/moved-tickets'
-import type { Room } from '#shared/moves/proposals'
+import type { MoveDestination } from '#shared/moves/proposals'
 import { type EventSeat, isWheelchair, type Slot, slotKey, ticketWords } from '#shared/moves/seating'
 import { keyspace } from '../../data/keyspace'
 import type { ReplicaState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { seatedArea } from '../events'
-import { type Arrangement, arrangementOf, type Claimed, type Performance, type Target } from './reading'
+import { type Arrangement, arrangementOf, type Claimed, type PerformanceToMove, type MoveTarget } from './reading'
 import { drawnAs, isPlainBlock, type StandingChange, standingChange } from './standing'
 
 /** What becomes of a place: it stays as it is, it stays under other words, or whoever has it must leave it. */
-export type Fate = 'stays' | 'relabelled' | 'displaced'
+export type SeatMoveOutcome = 'stays' | 'relabelled' | 'displaced'
 
 /** What moving a performance would do to its places. It says nothing yet about where guests go. */
 export interface Survey {
-  before: Performance
+  before: PerformanceToMove
   after: Arrangement
-  target: Target
+  target: MoveTarget
   standing: StandingChange
-  fateOf(place: Slot): Fate
+  fateOf(place: Slot): SeatMoveOutcome
   /** The claims of baskets, orders and lost sales whose places do not stay as they are. */
   concerned: Claimed[]
   /** The blocks on seats that the move lifts, and the seats that it blocks. */
   lifted: Claimed[]
   held: EventSeat[]
-  room: Room
+  room: MoveDestination
 }
 
 /** What a ticket for a place says; undefined if there is no such place. */
@@ -39,8 +39,8 @@ export function wordsAt({ areas, seating, plan }: Arrangement, place: Slot) {
 
 export function surveyOf(
   { state, by }: { state: ReplicaState; by: Actor },
-  before: Performance,
-  target: Target,
+  before: PerformanceToMove,
+  target: MoveTarget,
 ): Survey {
   const standing = standingChange(by, before, target)
   const after = arrangementOf(state, target.plan, [...standing.areas, ...seatedAreas(state, before, target)])
@@ -52,7 +52,7 @@ export function surveyOf(
     return claimed !== undefined && !isPlainBlock(claimed) && fateOf(place) !== 'displaced'
   }
 
-  function fateOf(place: Slot): Fate {
+  function fateOf(place: Slot): SeatMoveOutcome {
     const [old, next] = [wordsAt(before, place), wordsAt(after, place)]
     if (!old) return 'stays'
     if (!next) return 'displaced'
@@ -88,7 +88,7 @@ export function surveyOf(
   const isOpen = (place: Slot) => isUnclaimed(place) && !heldKeys.has(slotKey(place))
   const free = new Set([...after.seating.seats()].filter(seat => isOpen(seat) && seat.sameSpot.every(isOpen)))
   const concerned = claims.filter(one => !isPlainBlock(one) && fateOf(one) !== 'stays')
-  const room: Room = { seating: after.seating, isFree: seat => free.has(seat) }
+  const room: MoveDestination = { seating: after.seating, isFree: seat => free.has(seat) }
   return { before, after, target, standing, fateOf, concerned, lifted, held, room }
 }
 
@@ -98,8 +98,8 @@ export function surveyOf(
  */
 function seatedAreas(
   state: ReplicaState,
-  { event, plan, seating }: Performance,
-  { sections }: Target,
+  { event, plan, seating }: PerformanceToMove,
+  { sections }: MoveTarget,
 ): Area[] {
   const old = new Map(seating.areas.map(area => [area.areaId, area]))
   const wasOffered = (areaId: string) =>

@@ -3,20 +3,20 @@ import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { Versioned } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { type Cause, freshForMs, isDue } from './cause'
+import { type NotificationCause, freshForMs, isDue } from './cause'
 import { forAll, type Tell } from './deliver'
 import { circularCauses, eventCauses } from './event-causes'
-import { type Guest, guestsOf, lastReseating, ordersFor } from './guests'
+import { type NotifiedCustomer, guestsOf, lastReseating, ordersFor } from './guests'
 import type { Subscribers } from './subscribers'
 import { placesLeft } from './subscriptions'
 
 /** What a guest hears of a cause about an event, if anything. */
 function ownCause(
-  { username, orders }: Guest,
-  cause: Cause,
+  { username, orders }: NotifiedCustomer,
+  cause: NotificationCause,
   { eventId }: Event,
   nowMs: number,
-): Cause | undefined {
+): NotificationCause | undefined {
   const { is } = cause.news
   if (orders.length === 0) return cause
   // A typed address gets what changes its order, and no reminders.
@@ -43,14 +43,14 @@ export function followEvents(
 ) {
   const told = new Set<string>()
 
-  const whoMayHear = async (event: Event, { news: { is } }: Cause): Promise<Guest[]> => {
+  const whoMayHear = async (event: Event, { news: { is } }: NotificationCause): Promise<NotifiedCustomer[]> => {
     const following = is === 'reseated' || is === 'circular' ? [] : [...subscribers.of(event.eventId)]
     if (is === 'sale-ends' && (following.length === 0 || placesLeft(replica.state, event.eventId) === 0))
       return []
     return guestsOf(connection, await ordersFor(connection, event), following)
   }
 
-  const announce = async ({ value: event, modRevision }: Versioned<Event>, cause: Cause, nowMs: number) => {
+  const announce = async ({ value: event, modRevision }: Versioned<Event>, cause: NotificationCause, nowMs: number) => {
     const key = keyspace.told.key(cause.id)
     const kv = await connection.get(key)
     const decoded = kv && keyspace.told.decode(kv.value)

@@ -1,4 +1,4 @@
-import type { News } from '#shared/notifications/news'
+import type { NotificationContent } from '#shared/notifications/news'
 import { type ReplicaState, settingOf } from '../../data/replica'
 
 export const minuteMs = 60_000
@@ -9,15 +9,15 @@ export const aheadMs = 24 * hourMs
 export const freshForMs = 72 * hourMs
 
 /** Something to tell. Every till derives the same `id` from it, and a person gets one notification for each id. */
-export interface Cause {
+export interface NotificationCause {
   id: string
-  news: News
+  news: NotificationContent
   /** When it is too late to tell, in epoch milliseconds. An email that still waits then is dropped. */
   lapsesMs: number
 }
 
 /** A cause that has its time. */
-export interface TimedCause extends Cause {
+export interface TimedCause extends NotificationCause {
   dueMs: number
 }
 

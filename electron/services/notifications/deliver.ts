@@ -7,8 +7,8 @@ import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { addressFromShop } from '../mail'
 import { orderKey } from '../orders'
-import type { Cause } from './cause'
-import { type Guest, ordersAt } from './guests'
+import type { NotificationCause } from './cause'
+import { type NotifiedCustomer, ordersAt } from './guests'
 import { addresseeAmong, linkedRecords } from './linked'
 import { queueNews } from './news-mail'
 import { languageOf, wordingIn } from './wording'
@@ -17,7 +17,7 @@ import { languageOf, wordingIn } from './wording'
 export interface Delivery {
   username: string
   /** At most `causesAtOnce`. */
-  causes: readonly Cause[]
+  causes: readonly NotificationCause[]
   /** What must still hold. */
   compare?: readonly Compare[]
   /** What else the transaction writes. */
@@ -77,7 +77,7 @@ export function createDeliver({
 }
 
 /** The shop that has signed an unconfirmed customer up, if one of these causes is about an order that it made. */
-async function vouchingShop(connection: Connection, user: User, causes: readonly Cause[]) {
+async function vouchingShop(connection: Connection, user: User, causes: readonly NotificationCause[]) {
   if (!user.unconfirmed) return undefined
   const orderIds = causes.flatMap(({ news }) => {
     if (typeof news.orderId === 'string') return news.orderId
@@ -88,7 +88,7 @@ async function vouchingShop(connection: Connection, user: User, causes: readonly
 }
 
 /** Tells a guest, once. @returns whether nothing is left to do */
-export type Tell = (guest: Guest, cause: Cause, compare?: readonly Compare[]) => Promise<boolean>
+export type Tell = (guest: NotifiedCustomer, cause: NotificationCause, compare?: readonly Compare[]) => Promise<boolean>
 
 /** A guest without a record has no notifications. Their email stands under their first order, and shows that they were told. */
 export const createTell =

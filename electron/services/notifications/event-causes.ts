@@ -1,11 +1,11 @@
 import { isListed } from '#shared/events/event'
-import type { GuestNews, NewsOf } from '#shared/notifications/news'
+import type { CustomerNotification, NewsOf } from '#shared/notifications/news'
 import { keyspace } from '../../data/keyspace'
 import { type EventInventory, keptOf, type ReplicaState } from '../../data/replica'
 import { aheadMs, freshForMs, minuteMs, type TimedCause } from './cause'
 
 interface EventCause extends TimedCause {
-  news: GuestNews | NewsOf<'sale-ends'>
+  news: CustomerNotification | NewsOf<'sale-ends'>
 }
 
 /** What the guests and subscribers of an event are to hear, now or later, if the event stays as it is. */

@@ -10,7 +10,7 @@ import { allOrders, orderIdsToRefund, orderIn, orderKey } from '../orders'
 import { addresseeAmong, linkedRecords } from './linked'
 
 /** One reader with all their orders: a customer, or an address that was typed. */
-export type Guest = { orders: Order[] } & (
+export type NotifiedCustomer = { orders: Order[] } & (
   | { username: string; address: string | undefined }
   | { username?: undefined; address: string }
 )
@@ -51,7 +51,7 @@ export async function guestsOf(
   connection: Connection,
   orders: readonly Order[],
   subscribers: Iterable<string> = [],
-): Promise<Guest[]> {
+): Promise<NotifiedCustomer[]> {
   const typed = await typedMailsOf(
     connection,
     orders.map(({ orderId }) => orderId),
@@ -59,8 +59,8 @@ export async function guestsOf(
   const buyers = orders.flatMap(({ orderId, buyer }) =>
     buyer && !typed.get(orderId)?.isCorrection ? buyer : [],
   )
-  const byUsername = new Map<string, Guest>()
-  const byAddress = new Map<string, Guest>()
+  const byUsername = new Map<string, NotifiedCustomer>()
+  const byAddress = new Map<string, NotifiedCustomer>()
   const people = new Map<string, User>()
   for (const named of new Set([...buyers, ...subscribers])) {
     const records = await linkedRecords(connection, named)
@@ -75,7 +75,7 @@ export async function guestsOf(
     byUsername.set(username, guest).set(named, guest)
     if (guest.address) byAddress.set(guest.address.toLowerCase(), guest)
   }
-  const at = (address: string): Guest => {
+  const at = (address: string): NotifiedCustomer => {
     const guest = byAddress.get(address.toLowerCase()) ?? { address, orders: [] }
     byAddress.set(address.toLowerCase(), guest)
     return guest

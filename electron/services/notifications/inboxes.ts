@@ -7,7 +7,7 @@ import { keyspace, noEvent } from '../../data/keyspace'
 import { toldState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { linkedUsernames } from './linked'
-import { isShutOut, type KnowsShutOut } from './shut-out'
+import { isShutOut, type RevocationSource } from './shut-out'
 import { wordingIn } from './wording'
 
 /** How many notifications a person sees. */
@@ -28,7 +28,7 @@ export interface Inboxes {
   /** @param notificationIds default: all. Unknown ids are ignored. */
   markRead(username: string, notificationIds?: readonly string[]): Promise<void>
   /** Only the computer knows which others are shut out, and a training has none. */
-  askForShutOut(shutOut: NonNullable<KnowsShutOut['shutOut']>): void
+  askForShutOut(shutOut: NonNullable<RevocationSource['shutOut']>): void
   close(): void
 }
 
@@ -37,7 +37,7 @@ export function createInboxes({
   replica,
   clock,
 }: Uses<'connection' | 'replica' | 'clock'>): Inboxes {
-  const known: KnowsShutOut = { replica }
+  const known: RevocationSource = { replica }
   const isSettled = (till: string) => replica.state.presences.has(till) || isShutOut(known, till)
   const followers = new Set<{ usernames: string[]; offLine: string[]; wake(): void }>()
   const close = replica.onChange(({ anew, inboxes, presences }) => {
@@ -48,19 +48,19 @@ export function createInboxes({
 
   /** The newest first. */
   const entriesOf = async (usernames: readonly string[]) => {
-    const found: Entry[] = []
+    const found: InboxEntry[] = []
     for (const username of usernames)
       for await (const { kvs } of connection.pages(keyspace.inbox.prefix(username)))
         found.push(...kvs.flatMap(entryOf))
     return found.sort((a, b) => b.kv.createRevision - a.kv.createRevision)
   }
 
-  const inboxOf = (all: readonly Entry[], language: Language | undefined): Inbox => {
+  const inboxOf = (all: readonly InboxEntry[], language: Language | undefined): Inbox => {
     // Two records may have heard the same before they were merged.
     const byId = new Map(all.map(entry => [entry.notificationId, entry]))
     const entries = [...byId.values()].slice(0, shownAtMost)
     const wording = language && wordingIn(replica.state, language)
-    const shown = ({ notificationId, value: { at, text, read, eventId, ...value } }: Entry): Notification => {
+    const shown = ({ notificationId, value: { at, text, read, eventId, ...value } }: InboxEntry): Notification => {
       const news = newsShape.safeParse(value.news).data
       return {
         notificationId,
@@ -125,7 +125,7 @@ export function createInboxes({
   return inboxes
 }
 
-type Entry = ReturnType<typeof entryOf>[number]
+type InboxEntry = ReturnType<typeof entryOf>[number]
 
 function entryOf(kv: KeyValue) {
   const decoded = keyspace.inbox.decode(kv.value)
@@ -133,7 +133,7 @@ function entryOf(kv: KeyValue) {
   return decoded.ok ? [{ kv, notificationId, ...decoded }] : []
 }
 
-function unreadOffLine({ notificationId: id, value }: Entry) {
+function unreadOffLine({ notificationId: id, value }: InboxEntry) {
   const news = value.read ? undefined : newsShape.safeParse(value.news).data
   return news?.is === 'till-offline' ? [{ id, till: news.terminalId }] : []
 }

@@ -2,9 +2,9 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import type { Cancelling } from '../cancelling'
-import type { Mail } from '../mail'
+import type { MailService } from '../mail'
 import type { Orders } from '../orders'
-import type { Paper } from '../paper'
+import type { PrintService } from '../paper'
 import { newsLetter, withInvoices } from './letter'
 import { mailTimesBy } from './mail-times'
 import { laterNewsMail, newsMail } from './news-mail'
@@ -48,8 +48,8 @@ export const notifierCapability = capability({
   start(
     terminal: Terminal & {
       computer: Computer
-      paper: Paper
-      mail: Mail
+      paper: PrintService
+      mail: MailService
       cancelling: Cancelling
       notifications: Notifications
     },

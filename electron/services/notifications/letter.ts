@@ -1,8 +1,8 @@
 import { eventPath } from '#shared/audience/links'
 import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
-import type { LetterBlock } from '#shared/mail/mail'
-import { isForGuests, type News } from '#shared/notifications/news'
+import type { EmailBlock } from '#shared/mail/mail'
+import { isForGuests, type NotificationContent } from '#shared/notifications/news'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { allUnder } from '../../cluster/etcd/all-under'
@@ -10,7 +10,7 @@ import { readKeys } from '../../cluster/etcd/read-keys'
 import { keyspace } from '../../data/keyspace'
 import { publicLink, type ReplicaState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { type Letter, letterParts, type Reader, typedMailsOf } from '../mail'
+import { type EmailContent, letterParts, type MailRecipient, typedMailsOf } from '../mail'
 import { orderKey } from '../orders'
 import { isGuestAt, ordersAt } from './guests'
 import { linkedUsernames } from './linked'
@@ -20,26 +20,26 @@ import { stoppable } from './stop-token'
 import { whatToDo } from './what-to-do'
 import { wordingIn } from './wording'
 
-type Sources = Uses<'connection' | 'replica' | 'clock'>
+type NotificationMailDependencies = Uses<'connection' | 'replica' | 'clock'>
 
 /** A piece of news with the reader's orders that it is about. */
-interface Piece {
-  told: News
+interface NotificationPart {
+  told: NotificationContent
   orders: Order[]
 }
 
 /** `correctedInvoices` are the ids of the orders whose invoices go with it. */
-type NewsLetter = Letter & { correctedInvoices: string[] }
+type NotificationEmail = EmailContent & { correctedInvoices: string[] }
 
 /** Writes the email of one or more notifications. It leaves out what is no longer true, or no longer the reader's concern. */
 export async function newsLetter(
-  sources: Sources,
-  queued: readonly News[],
-  reader: Reader,
-): Promise<NewsLetter | undefined> {
+  sources: NotificationMailDependencies,
+  queued: readonly NotificationContent[],
+  reader: MailRecipient,
+): Promise<NotificationEmail | undefined> {
   const { connection, replica, clock } = sources
   const usernames = reader.username ? await linkedUsernames(connection, reader.username) : []
-  const pieces: Piece[] = []
+  const pieces: NotificationPart[] = []
   for (const news of queued) {
     const orders = (await ordersAbout(sources, news, usernames)).filter(
       ({ seller }) => !reader.shop || seller === reader.shop,
@@ -67,8 +67,8 @@ export async function newsLetter(
 
 export const withInvoices = (
   paper: Service<'paper', 'pdf'>,
-  { correctedInvoices, ...letter }: NewsLetter,
-): Letter => ({
+  { correctedInvoices, ...letter }: NotificationEmail,
+): EmailContent => ({
   ...letter,
   attachments: async () => [
     ...(await Promise.all(correctedInvoices.map(orderId => paper.pdf({ orderId, what: 'invoice' })))),
@@ -77,8 +77,8 @@ export const withInvoices = (
 })
 
 async function ordersAbout(
-  { connection, replica }: Sources,
-  told: News,
+  { connection, replica }: NotificationMailDependencies,
+  told: NotificationContent,
   usernames: readonly string[],
 ): Promise<Order[]> {
   if (typeof told.orderId === 'string') return ordersAt(connection, [orderKey(told.orderId)])
@@ -97,7 +97,7 @@ async function ordersAbout(
 }
 
 /** Whether a reader without an order wants this news. The staff ask for theirs by giving an address. */
-async function hasAskedFor({ connection }: Sources, { is, eventId }: News, usernames: readonly string[]) {
+async function hasAskedFor({ connection }: NotificationMailDependencies, { is, eventId }: NotificationContent, usernames: readonly string[]) {
   if (typeof eventId !== 'string') return true
   if (is === 'reseated' || is === 'circular') return false
   return (
@@ -111,7 +111,7 @@ async function hasAskedFor({ connection }: Sources, { is, eventId }: News, usern
 }
 
 /** What the manager said when she called the performance off. A start that was corrected afterwards has no reason. */
-function reasonFor({ inventories }: ReplicaState, { is, eventId }: News): string[] {
+function reasonFor({ inventories }: ReplicaState, { is, eventId }: NotificationContent): string[] {
   const { cancellation, postponement, start } = inventories.get(String(eventId))?.event?.value ?? {}
   const isPostponed = is === 'rescheduled' && postponement?.to === start
   const reason = is === 'cancelled' ? cancellation?.reason : isPostponed && postponement?.reason
@@ -119,7 +119,7 @@ function reasonFor({ inventories }: ReplicaState, { is, eventId }: News): string
 }
 
 /** What stays of a reservation or an invoice after a cancellation has a new price. */
-const isLessenedBy = ({ is, eventId }: News, order: Order): boolean =>
+const isLessenedBy = ({ is, eventId }: NotificationContent, order: Order): boolean =>
   is === 'cancelled' &&
   order.status === 'reserved' &&
   keptLines(order).every(line => line.eventId !== eventId) &&
@@ -127,15 +127,15 @@ const isLessenedBy = ({ is, eventId }: News, order: Order): boolean =>
 
 /** The news, what follows for the reader, and the performance with their seats. */
 export async function blocksOf(
-  sources: Sources,
-  { told, orders }: Piece,
-  reader: Reader,
-): Promise<LetterBlock[]> {
+  sources: NotificationMailDependencies,
+  { told, orders }: NotificationPart,
+  reader: MailRecipient,
+): Promise<EmailBlock[]> {
   const { state } = sources.replica
   const { is, eventId } = told
   const text = catalogues[reader.language].guestMailText
   const parts = letterParts(sources, reader)
-  const blocks: LetterBlock[] = [
+  const blocks: EmailBlock[] = [
     wordingIn(state, reader.language).sentence(told),
     ...reasonFor(state, told),
     ...whatToDo(sources, told, orders, reader.language),

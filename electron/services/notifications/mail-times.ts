@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { Uses } from '../../terminal/uses'
 import type { MailTimes } from '../cancelling'
-import type { Mail } from '../mail'
+import type { MailService } from '../mail'
 import { eventCauses } from './event-causes'
 
 /** One email serves all orders of a guest. That of a till of 0.10.0 names none. */
@@ -9,7 +9,7 @@ const namedOrders = z.array(z.object({ orderIds: z.array(z.string()) })).catch([
 
 /** Tells the telephone list when the news of a cancellation or a postponement goes out. */
 export const mailTimesBy =
-  ({ mail, replica, clock }: Uses<'replica' | 'clock'> & { mail: Mail }): MailTimes =>
+  ({ mail, replica, clock }: Uses<'replica' | 'clock'> & { mail: MailService }): MailTimes =>
   async (event, orders) => {
     const times = new Map<string, number>()
     const inventory = replica.state.inventories.get(event.eventId)

@@ -1,22 +1,22 @@
 import { z } from 'zod'
-import { isForGuests, type News, news } from '#shared/notifications/news'
+import { isForGuests, type NotificationContent, news } from '#shared/notifications/news'
 import type { Op } from '../../cluster/etcd/model'
 import { mailKind } from '../mail'
-import { type Cause, hourMs, minuteMs } from './cause'
+import { type NotificationCause, hourMs, minuteMs } from './cause'
 
 /** The email that goes with one or more notifications. */
 export const newsMail = mailKind('news', z.array(news))
 
 /** The same for news that a till of 0.10.0 cannot word. It leaves this kind to the other tills. */
 export const laterNewsMail = mailKind('later-news', z.array(news))
-const laterNews: readonly News['is'][] = ['places-back', 'circular', 'refunded']
+const laterNews: readonly NotificationContent['is'][] = ['places-back', 'circular', 'refunded']
 
 /** This news stays true, so its email may wait for as long as the outbox lets it. */
-const lasting: readonly News['is'][] = ['cancelled', 'refunded']
+const lasting: readonly NotificationContent['is'][] = ['cancelled', 'refunded']
 const unhurriedMs = 365 * 24 * hourMs
 
 /** When a server takes only so many messages a day, a performance's guests go before its subscribers, and refunds last. */
-function neededByMs({ news: told, lapsesMs }: Cause): number {
+function neededByMs({ news: told, lapsesMs }: NotificationCause): number {
   if (told.is === 'refunded') return lapsesMs + unhurriedMs
   if (typeof told.start !== 'string' || told.orderId) return lapsesMs
   // Guests who have not heard of a new date come on the old one.
@@ -24,10 +24,10 @@ function neededByMs({ news: told, lapsesMs }: Cause): number {
   return Math.min(...starts.map(Date.parse)) + (isForGuests(told) && told.orderIds ? 0 : minuteMs)
 }
 
-type Envelope = Pick<Parameters<typeof newsMail.queue>[0], 'to' | 'at' | 'orderId' | 'language' | 'shop'>
+type NotificationEnvelope = Pick<Parameters<typeof newsMail.queue>[0], 'to' | 'at' | 'orderId' | 'language' | 'shop'>
 
 /** Queues one email for these causes, under the id of the first. */
-export function queueNews(causes: readonly [Cause, ...Cause[]], envelope: Envelope): Op {
+export function queueNews(causes: readonly [NotificationCause, ...NotificationCause[]], envelope: NotificationEnvelope): Op {
   const [{ id, news: first }] = causes
   const lapsesMs = Math.max(...causes.map(cause => Math.max(cause.lapsesMs, neededByMs(cause))))
   return (laterNews.includes(first.is) ? laterNewsMail : newsMail).queue({

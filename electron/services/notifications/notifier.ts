@@ -10,7 +10,7 @@ import { followOpenOrders } from './open-orders'
 import { followRefunds } from './refunds'
 import { followSilentTills, type SilentTillsOptions } from './silent-tills'
 import { followSubscribers } from './subscribers'
-import { followTroubles, type Printing, paperTroubles, venueTroubles } from './troubles'
+import { followTroubles, type PrinterMonitor, paperTroubles, venueTroubles } from './troubles'
 
 /** A round looks at what this till has in memory. It asks the cluster only about what has changed or is due. */
 const roundEveryMs = 10_000
@@ -19,7 +19,7 @@ const afterChangeMs = 500
 const atOnce = Number.NEGATIVE_INFINITY
 
 interface NotifierOptions extends SilentTillsOptions, Uses<'connection' | 'log'> {
-  paper: Printing
+  paper: PrinterMonitor
 }
 
 /**

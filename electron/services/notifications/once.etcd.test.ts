@@ -11,7 +11,7 @@ import { openShift } from '../../tools/testing/shifts'
 import { newSale } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 import { hourMs, minuteMs } from './cause'
-import type { Printing } from './troubles'
+import type { PrinterMonitor } from './troubles'
 
 const {
   venue,
@@ -55,7 +55,7 @@ interface Trigger {
   /** Who hears of it, and who of them gets an email. */
   hears?: string[]
   mailed?: string[]
-  paper?: Printing
+  paper?: PrinterMonitor
   /** Sets the venue up, without a cause yet. */
   before(): Promise<unknown>
   cause(): unknown

@@ -1,12 +1,12 @@
 import type { Touched } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { isShutOut, type KnowsShutOut } from './shut-out'
-import type { Trouble } from './troubles'
+import { isShutOut, type RevocationSource } from './shut-out'
+import type { ProblemNotification } from './troubles'
 
 /** A till that is closed ends its presence at once. That of a till that falls silent outlasts its last beat by more. */
 const silentForMs = 7_000
 
-export type SilentTillsOptions = KnowsShutOut & Uses<'clock' | 'terminalId'>
+export type SilentTillsOptions = RevocationSource & Uses<'clock' | 'terminalId'>
 
 /**
  * Notices the tills that went without being closed. Every till does this, because the one on duty may be the one that
@@ -15,7 +15,7 @@ export type SilentTillsOptions = KnowsShutOut & Uses<'clock' | 'terminalId'>
 export function followSilentTills(options: SilentTillsOptions) {
   const { replica, clock, terminalId: own } = options
   const lastBeats = new Map<string, { since: string; heardMs: number }>()
-  const gone = new Map<string, Trouble>()
+  const gone = new Map<string, ProblemNotification>()
 
   const hear = (terminalId: string) => {
     const beat = replica.state.presences.get(terminalId)
@@ -37,7 +37,7 @@ export function followSilentTills(options: SilentTillsOptions) {
       if (anew) lastBeats.clear()
       for (const terminalId of presences) hear(terminalId)
     },
-    troubles: (): Trouble[] =>
+    troubles: (): ProblemNotification[] =>
       [...gone].flatMap(([terminalId, trouble]) => (isShutOut(options, terminalId) ? [] : trouble)),
   }
 }

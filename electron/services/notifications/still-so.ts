@@ -1,6 +1,6 @@
 import { salesEndMs } from '#shared/events/event'
 import { endMsOf } from '#shared/events/schedule'
-import type { News } from '#shared/notifications/news'
+import type { NotificationContent } from '#shared/notifications/news'
 import type { Order } from '#shared/orders/order'
 import { type ReplicaState, withEventsNow } from '../../data/replica'
 import { eventCauses } from './event-causes'
@@ -16,11 +16,11 @@ import { circularOf } from './wording'
  */
 export function asItIsNow(
   state: ReplicaState,
-  told: News,
+  told: NotificationContent,
   orders: readonly Order[],
   nowMs: number,
-): News | undefined {
-  const among = (causes: readonly { news: News }[], ...same: string[]) =>
+): NotificationContent | undefined {
+  const among = (causes: readonly { news: NotificationContent }[], ...same: string[]) =>
     causes.find(({ news }) => ['is', ...same].every(field => String(news[field]) === String(told[field])))
       ?.news
   const onlyIf = (isSo: unknown, now = told) => (isSo ? now : undefined)

@@ -3,7 +3,7 @@ import { catalogues } from '#shared/languages/all'
 import { type Mailing, mailing } from '#shared/notifications/news'
 import { type ReplicaState, settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import type { Letter, Reader } from '../mail'
+import type { EmailContent, MailRecipient } from '../mail'
 import { ensureCollectSecret } from '../orders'
 
 /* A token is `<mailing>.<username>.<time>.<signature>`. It stops that mailing for that person, and opens nothing. */
@@ -19,8 +19,8 @@ function signatureOf(state: ReplicaState, signed: string): string | undefined {
 export async function stoppable(
   sources: Uses<'connection' | 'replica' | 'clock'>,
   kind: Mailing,
-  { username = '', language }: Reader,
-): Promise<Pick<Letter, 'why' | 'stop'>> {
+  { username = '', language }: MailRecipient,
+): Promise<Pick<EmailContent, 'why' | 'stop'>> {
   await ensureCollectSecret(sources)
   const signed = [
     kind,

@@ -9,7 +9,7 @@ import { freshForMs } from './cause'
 import { type Deliver, forAll } from './deliver'
 import { hasPlacesForAll, placesLeft } from './subscriptions'
 
-interface Subscriber {
+interface EventSubscriber {
   username: string
   value: StoredSubscription
   modRevision: number
@@ -43,14 +43,14 @@ export type Subscribers = ReturnType<typeof followSubscribers>
 
 /** Keeps the subscriptions by event, and tells each subscriber when places have fallen to their limit, or come back. */
 export function followSubscribers({ connection, replica }: Uses<'connection' | 'replica'>, deliver: Deliver) {
-  const byEvent = new Map<string, Map<string, Subscriber>>()
+  const byEvent = new Map<string, Map<string, EventSubscriber>>()
   const changedKeys = new Set<string>()
   const changedEvents = new Set<string>()
   let hasAll = false
 
   const take = (key: string, kv: KeyValue | undefined) => {
     const [username = '', eventId = ''] = keyspace.notification.parts(key) ?? []
-    const subscribers = byEvent.get(eventId) ?? new Map<string, Subscriber>()
+    const subscribers = byEvent.get(eventId) ?? new Map<string, EventSubscriber>()
     const decoded = kv && keyspace.notification.decode(kv.value)
     if (kv && decoded?.ok) {
       const { value, readOnly } = decoded

@@ -1,15 +1,15 @@
 import { oldBackupMs } from '#shared/backups/backups'
 import { isLeftOpen } from '#shared/drawers/shift'
-import type { PaperDesk } from '#shared/paper/contract'
+import type { PrintStatus } from '#shared/paper/contract'
 import { mayCall, type Role } from '#shared/users/roles'
 import { type ReplicaState, settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { dayAt } from '../../terminal/venue-day'
-import { aheadMs, type Cause, minuteMs } from './cause'
+import { aheadMs, type NotificationCause, minuteMs } from './cause'
 import { type Deliver, forAll } from './deliver'
 
 /** Something that is wrong now. */
-export interface Trouble extends Pick<Cause, 'id' | 'news'> {
+export interface ProblemNotification extends Pick<NotificationCause, 'id' | 'news'> {
   /** Stays the same while the trouble lasts. Default: its `id`. */
   about?: string
   /** Asked just before anybody is told. */
@@ -17,7 +17,7 @@ export interface Trouble extends Pick<Cause, 'id' | 'news'> {
 }
 
 /** The lowest role that hears of a trouble, and how long the trouble must last: most are mended at once. */
-const rules: Partial<Record<Cause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>> = {
+const rules: Partial<Record<NotificationCause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>> = {
   'paper-out': { role: 'cashier', afterMs: minuteMs },
   'till-offline': { role: 'cashier', afterMs: minuteMs },
   'shift-open': { role: 'manager', afterMs: 10 * minuteMs },
@@ -28,7 +28,7 @@ const rules: Partial<Record<Cause['news']['is'], { role: Exclude<Role, 'customer
 export function followTroubles({ replica, clock }: Uses<'replica' | 'clock'>, deliver: Deliver) {
   let known = new Map<string, { sinceMs: number; isTold: boolean }>()
   return {
-    async look(troubles: readonly Trouble[], nowMs: number): Promise<void> {
+    async look(troubles: readonly ProblemNotification[], nowMs: number): Promise<void> {
       const lasting = troubles.map(trouble => {
         const about = trouble.about ?? trouble.id
         return { trouble, about, seen: known.get(about) ?? { sinceMs: clock.monotonic(), isTold: false } }
@@ -50,13 +50,13 @@ export function followTroubles({ replica, clock }: Uses<'replica' | 'clock'>, de
 }
 
 /** This till's printer. */
-export interface Printing {
-  desk: { readonly current: PaperDesk }
-  look(): Promise<PaperDesk['printer']>
+export interface PrinterMonitor {
+  desk: { readonly current: PrintStatus }
+  look(): Promise<PrintStatus['printer']>
 }
 
 /** The first job that found no paper names the cause, also after a restart. */
-export function paperTroubles(paper: Printing, terminalId: string, today: string): Trouble[] {
+export function paperTroubles(paper: PrinterMonitor, terminalId: string, today: string): ProblemNotification[] {
   const { printer, jobs } = paper.desk.current
   if (printer.state !== 'out-of-paper') return []
   const stuck = jobs
@@ -73,10 +73,10 @@ export function paperTroubles(paper: Printing, terminalId: string, today: string
 }
 
 /** Shifts and backups, by the rules of the checks before the doors open. A demo needs no backup. */
-export function venueTroubles(state: ReplicaState, nowMs: number): Trouble[] {
+export function venueTroubles(state: ReplicaState, nowMs: number): ProblemNotification[] {
   const demo = settingOf(state, 'demo')
   const today = dayAt(state, nowMs)
-  const troubles = [...state.drawers.values()].flatMap((drawer): Trouble[] => {
+  const troubles = [...state.drawers.values()].flatMap((drawer): ProblemNotification[] => {
     if (!isLeftOpen(drawer, today) || (demo && drawer.shift.openedAt < demo.asOf)) return []
     const { day, number } = drawer.shift
     return [{ id: `shift-open.${day}.${number}`, news: { is: 'shift-open', drawer: drawer.number, day } }]

@@ -4,7 +4,7 @@ import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
 import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
-import type { News, NewsOf } from '#shared/notifications/news'
+import type { NotificationContent, NewsOf } from '#shared/notifications/news'
 import { depositedMinor } from '#shared/orders/deposits'
 import { dueFromAgency, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
@@ -19,7 +19,7 @@ import { otherDatesOf } from '../orders'
 /** The paragraphs that tell a guest what a piece of news means for the money of their orders, and what they can do. */
 export function whatToDo(
   sources: Uses<'replica' | 'clock'>,
-  told: News,
+  told: NotificationContent,
   orders: readonly Order[],
   language: Language,
 ): string[] {

@@ -1,7 +1,7 @@
 import { knownLanguage, type Language } from '#shared/base/language'
 import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
-import type { News, NewsOf } from '#shared/notifications/news'
+import type { NotificationContent, NewsOf } from '#shared/notifications/news'
 import { keyspace } from '../../data/keyspace'
 import { keptOf, type ReplicaState, settingOf, venueOf } from '../../data/replica'
 
@@ -21,7 +21,7 @@ export function wordingIn(state: ReplicaState, language: Language) {
   const when = (at: string) => format.date(at, timeZone, { dateStyle: 'medium', timeStyle: 'short' })
   const event = ({ name, start }: { name: string; start: string }) => text.event(named(name), when(start))
 
-  const sentence = (news: News): string => {
+  const sentence = (news: NotificationContent): string => {
     switch (news.is) {
       case 'few-left':
         return news.left === 0 ? text.soldOut(event(news)) : text.fewLeft(event(news), news.left)
@@ -69,7 +69,7 @@ export function wordingIn(state: ReplicaState, language: Language) {
     }
   }
 
-  const subject = (news: News): string => {
+  const subject = (news: NotificationContent): string => {
     if (news.is === 'paper-out' || news.is === 'till-offline')
       return text.tillSubjects[news.is](news.terminalId)
     if (news.is === 'refunded')

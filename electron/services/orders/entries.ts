@@ -9,9 +9,9 @@ import { getPrefix, maxOps, rangeAt } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { dayAt } from '../../terminal/venue-day'
-import type { Party } from './of-event'
+import type { EventParty } from './of-event'
 
-type Reading = Uses<'connection' | 'replica' | 'clock'>
+type DoorEntryDependencies = Uses<'connection' | 'replica' | 'clock'>
 
 export type Entered = { eventId: string; ticketId: string; passages: Passage[] }
 
@@ -19,13 +19,13 @@ const { entry } = keyspace
 const dayMs = 86_400_000
 const performancesSearched = 30
 
-const eventsOf = ({ replica: { state } }: Reading, { lines }: Order) =>
+const eventsOf = ({ replica: { state } }: DoorEntryDependencies, { lines }: Order) =>
   [...new Set(lines.map(({ eventId }) => eventId))].flatMap(
     eventId => state.inventories.get(eventId)?.event?.value ?? [],
   )
 
 /** What the doors have recorded of an order's tickets that came, day by day. */
-export function readEntries(reading: Reading, order: Order): Promise<Entered[]> {
+export function readEntries(reading: DoorEntryDependencies, order: Order): Promise<Entered[]> {
   const dayOf = (at: number) => dayNumber(dayAt(reading.replica.state, at))
   const prefixes = eventsOf(reading, order).flatMap(({ eventId, start, end = start }) => {
     // A door can be opened for tomorrow's performance.
@@ -41,7 +41,7 @@ export function readEntries(reading: Reading, order: Order): Promise<Entered[]> 
 }
 
 /** What they recorded on the nights that the order's performances were postponed from. */
-export function readEarlierEntries(reading: Reading, order: Order): Promise<Entered[]> {
+export function readEarlierEntries(reading: DoorEntryDependencies, order: Order): Promise<Entered[]> {
   const prefixes = eventsOf(reading, order).flatMap(({ eventId, postponement }) => {
     if (!postponement) return []
     const soldFor = order.lines.flatMap(line => (line.eventId === eventId && line.eventStart) || [])
@@ -60,7 +60,7 @@ export const strayTicketId = (orderId: string, ticket: { eventId: string; ticket
 export const strayCodeId = (code: string): string => hash('sha1', withoutGaps(code.trim()).toLowerCase())
 
 /** Those who were let into the latest performances without a ticket for them. */
-function readStrayEntries(reading: Reading): Promise<Entered[]> {
+function readStrayEntries(reading: DoorEntryDependencies): Promise<Entered[]> {
   const { state } = reading.replica
   const latestMs = reading.clock.now() + dayMs
   const prefixes = [...state.inventories.values()]
@@ -71,7 +71,7 @@ function readStrayEntries(reading: Reading): Promise<Entered[]> {
   return entriesUnder(reading, prefixes)
 }
 
-async function entriesUnder({ connection }: Reading, prefixes: readonly string[]): Promise<Entered[]> {
+async function entriesUnder({ connection }: DoorEntryDependencies, prefixes: readonly string[]): Promise<Entered[]> {
   if (prefixes.length === 0) return []
   const { results } = await connection.txn({
     compare: [],
@@ -88,13 +88,13 @@ async function entriesUnder({ connection }: Reading, prefixes: readonly string[]
 }
 
 /** How many of a party have come to its performance. */
-export async function cameOf(reading: Reading, { order, lines }: Party): Promise<number> {
+export async function cameOf(reading: DoorEntryDependencies, { order, lines }: EventParty): Promise<number> {
   const entries = await readEntries(reading, { ...order, lines })
   return Math.min(lines.length, new Set(entries.map(entry => `${entry.eventId} ${entry.ticketId}`)).size)
 }
 
 /** The tickets that somebody has come in with, also to another performance, and those that were refunded afterwards. */
-export async function usedTickets(reading: Reading, order: Order): Promise<NonNullable<OrderView['used']>> {
+export async function usedTickets(reading: DoorEntryDependencies, order: Order): Promise<NonNullable<OrderView['used']>> {
   const [entries, strays] = await Promise.all([readEntries(reading, order), readStrayEntries(reading)])
   if (entries.length + strays.length === 0) return []
   return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }, n) => {

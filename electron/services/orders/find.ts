@@ -12,13 +12,13 @@ import { boughtBy, type Narrowing } from './bought-by'
 import { createCancelledSeats } from './cancelled-seats'
 import { createKeptNames } from './kept-names'
 import { ordersWithOldCode } from './old-codes'
-import { mentions, type Reading, readingsOf, terminalForm } from './readings'
+import { mentions, type ParsedOrderQuery, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
 import { type Made, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
 
 /** Looks up buyers. The customers' service provides this. */
-export interface Buyers {
+export interface BuyerDirectory {
   find(text: string, limit: number): Promise<BuyerNames>
   named(usernames: Iterable<string>): Promise<Map<string, BuyerNames[number]>>
   /** A customer's username, and those of the doubles that were merged into them. */
@@ -27,7 +27,7 @@ export interface Buyers {
 type BuyerNames = NonNullable<OrderRow['buyer']>[]
 
 interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
-  buyers: Buyers
+  buyers: BuyerDirectory
 }
 
 const pageSize = 20
@@ -44,7 +44,7 @@ interface Candidate {
   matched: OrderRow['matched']
 }
 
-interface Found {
+interface OrderCandidates {
   candidates: Candidate[]
   /** A limit has left out orders that may match. */
   isIncomplete?: boolean
@@ -71,14 +71,14 @@ export function createOrderSearch(options: FindOptions) {
   }
 
   /** An order that a restore has lost is entered again, with its old number in the note. */
-  const byNumberOrNote = async (reading: Reading & { by: 'number' }): Promise<Candidate[]> => {
+  const byNumberOrNote = async (reading: ParsedOrderQuery & { by: 'number' }): Promise<Candidate[]> => {
     const numbered = await byNumber(options, reading)
     if (numbered.length > 0 || !reading.terminal) return numbered
     const noted = await keptNames.noted(note => mentions(note, reading))
     return noted.map(orderKey => ({ orderKey, matched: 'number' }))
   }
 
-  const byName = async ({ text, year }: Reading & { by: 'buyer' }): Promise<Found> => {
+  const byName = async ({ text, year }: ParsedOrderQuery & { by: 'buyer' }): Promise<OrderCandidates> => {
     const [customers, kept] = await Promise.all([
       buyers.find(text, buyersAtMost + 1),
       year ? [] : byNameKept(text),
@@ -92,7 +92,7 @@ export function createOrderSearch(options: FindOptions) {
     }
   }
 
-  const byText = async (text: string): Promise<Found & Pick<SeatsFound, 'notSold'>> => {
+  const byText = async (text: string): Promise<OrderCandidates & Pick<SeatsFound, 'notSold'>> => {
     const scanned = scannedTicket(text)
     if (scanned)
       return { candidates: [{ orderKey: keyspace.order.key(scanned.orderId), matched: 'code' }], notSold: [] }
@@ -222,7 +222,7 @@ async function rowsOf(
   )
 }
 
-async function byBuyer(options: FindOptions, people: readonly string[], only?: Narrowing): Promise<Found> {
+async function byBuyer(options: FindOptions, people: readonly string[], only?: Narrowing): Promise<OrderCandidates> {
   const usernames = (await Promise.all(people.map(options.buyers.usernamesOf))).flat()
   const { orderIds, isIncomplete } = await boughtBy(options, usernames, only)
   const candidates = orderIds.map((id): Candidate => ({ orderKey: keyspace.order.key(id), matched: 'buyer' }))
@@ -264,7 +264,7 @@ function ownersOf(claims: readonly (KeyValue | undefined)[]): Candidate[] {
 
 async function byNumber(
   options: FindOptions,
-  { kind, terminal, n }: Reading & { by: 'number' },
+  { kind, terminal, n }: ParsedOrderQuery & { by: 'number' },
 ): Promise<Candidate[]> {
   const { connection, terminalId } = options
   const ends = await trailEnds(connection)

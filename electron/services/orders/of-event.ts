@@ -6,11 +6,11 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import type { Connection } from '../../cluster/etcd/model'
 import { readEach } from '../../cluster/etcd/read-keys'
 import { keyspace } from '../../data/keyspace'
-import type { Buyers } from './find'
+import type { BuyerDirectory } from './find'
 import { orderIn, orderKey } from './read'
 
 /** The people of one order at one performance. */
-export interface Party {
+export interface EventParty {
   order: Order
   /** The order's tickets for this performance that it has kept. */
   lines: TicketLine[]
@@ -50,10 +50,10 @@ export async function orderIdsToRefund(connection: Connection, eventId: string):
 
 /** From A to Z by surname. An unreadable order is left out: the audit reports it. */
 export async function readParties(
-  { connection, buyers }: { connection: Connection; buyers: Buyers },
+  { connection, buyers }: { connection: Connection; buyers: BuyerDirectory },
   eventId: string,
   orderIds?: Iterable<string>,
-): Promise<Party[]> {
+): Promise<EventParty[]> {
   const orders: Order[] = []
   const keys = [...(orderIds ?? (await orderIdsOf(connection, eventId)))].map(orderKey)
   for await (const [, kv] of readEach(connection, keys)) {

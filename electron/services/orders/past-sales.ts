@@ -1,13 +1,13 @@
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import type { Posting } from '#shared/drawers/posting'
 import { numberText } from '#shared/orders/numbers'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import type { Entry } from '../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../cluster/etcd/bulk'
 import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../data/keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../../data/keyspace/audit-chain'
 
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
-export interface TillBooks {
+export interface TillAuditChain {
   readonly terminalId: string
   /** The ledger as it stands. Whoever takes a number from it in another way writes that back. */
   readonly state: Sequences
@@ -16,13 +16,13 @@ export interface TillBooks {
   /** The next receipt number, such as `F01-R000123`: without gaps, from 1. */
   nextReceipt(): string
   /** The record that continues the chain. */
-  record(what: { at: string; actor: string; subject: string; posting?: Posting } & Action): Entry
+  record(what: { at: string; actor: string; subject: string; posting?: Posting } & AuditAction): BulkEntry
   /** The ledger with the current numbers. */
-  sequences(): Entry
+  sequences(): BulkEntry
 }
 
 /** The books of a till, from its `ledger` on. Without one, it has never sold anything. */
-export function openBooks(terminalId: string, sequences?: Sequences): TillBooks {
+export function openBooks(terminalId: string, sequences?: Sequences): TillAuditChain {
   const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart, ...sequences }
   return {
     terminalId,
@@ -63,7 +63,7 @@ export interface PastSale {
 }
 
 /** Everything a paid sale leaves in the keyspace but the ledger, which the caller writes once, at the end. */
-export function saleEntries(books: TillBooks, sale: PastSale): Entry[] {
+export function saleEntries(books: TillAuditChain, sale: PastSale): BulkEntry[] {
   const totalMinor = ticketsMinor(sale.lines)
   const order: Order = {
     orderId: sale.orderId,
@@ -108,11 +108,11 @@ export function saleEntries(books: TillBooks, sale: PastSale): Entry[] {
 }
 
 /** An order as it stands, with its claims and its buyer's index. */
-export const orderEntries = (order: Order): Entry[] => [
+export const orderEntries = (order: Order): BulkEntry[] => [
   { key: keyspace.order.key(order.orderId), value: keyspace.order.encode(order) },
   ...entries(claimsOf(order)),
   ...entries(purchasesOf(order)),
 ]
 
-const entries = (texts: ReadonlyMap<string, string>): Entry[] =>
+const entries = (texts: ReadonlyMap<string, string>): BulkEntry[] =>
   [...texts].map(([key, value]) => ({ key, value }))

@@ -3,7 +3,7 @@ import { inEnglish } from '#shared/languages/all'
 import type { NumberKind } from '#shared/orders/numbers'
 
 /** One way of understanding what somebody typed or scanned. `terminal` is as it was typed. */
-export type Reading =
+export type ParsedOrderQuery =
   | { by: 'id'; orderId: string }
   | { by: 'number'; kind: NumberKind; terminal: string | undefined; n: number }
   | { by: 'seat'; row: string; seat: string; words: string[] }
@@ -26,10 +26,10 @@ const yearAndName = /^(?<year>2\d{3})[\s,]+(?<name>\p{L}{2}.*)$/u
 const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoice' }
 
 /** Every way to understand `text`, the most certain first. The stored orders decide which one applies. */
-export function readingsOf(text: string): Reading[] {
+export function readingsOf(text: string): ParsedOrderQuery[] {
   const asked = readCollectCode(text)?.number ?? text.trim()
   if (idForm.test(asked)) return [{ by: 'id', orderId: asked.toLowerCase() }]
-  const readings: Reading[] = []
+  const readings: ParsedOrderQuery[] = []
   const number = numberForm.exec(asked)
   const kind = number && kinds[(number[3] ?? '').toLowerCase()]
   if (number && kind)
@@ -54,7 +54,7 @@ export function readingsOf(text: string): Reading[] {
 }
 
 /** Whether a text has this number, with its till, in any spelling. */
-export const mentions = (text: string, { kind, n, terminal = '' }: Reading & { by: 'number' }): boolean =>
+export const mentions = (text: string, { kind, n, terminal = '' }: ParsedOrderQuery & { by: 'number' }): boolean =>
   (text.match(/[a-z]+\d+[-–][ri]?\d+/gi) ?? [])
     .flatMap(readingsOf)
     .some(

@@ -10,13 +10,13 @@ import type { Uses } from '../../terminal/uses'
 import { changeLimits } from '../settings'
 import { calledOffIn } from './called-off'
 import { usedTickets } from './entries'
-import type { Buyers } from './find'
+import type { BuyerDirectory } from './find'
 import { asFirstPaid } from './first-paid'
 import { readOrder } from './read'
 import { recordAt } from './trail'
 
 interface ViewOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
-  buyers: Buyers
+  buyers: BuyerDirectory
 }
 
 /** Steps whose audit records are read for a page: the last ones. */

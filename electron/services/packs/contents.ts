@@ -1,5 +1,5 @@
 import { surnameFirst } from '#shared/customers/surname'
-import type { PaperLine, PaperSection } from '#shared/drawers/paper/model'
+import type { DocumentLine, DocumentSection } from '#shared/drawers/paper/model'
 import type { Seat } from '#shared/halls/venue'
 import { catalogues } from '#shared/languages/all'
 import { isToHandOut, isToPay } from '#shared/pick-ups/pick-up'
@@ -12,19 +12,19 @@ import { statusesOf } from '../pick-ups'
 import { isFree, manualTicketsOf, shareOf, windowOf } from './division'
 import { readManualTickets } from './manual-tickets'
 import { offersAt } from './offers'
-import { type Parts, performanceOf, tillName } from './parts'
+import { type OfflinePackDependencies, performanceOf, tillName } from './parts'
 
 const gap = '______'
 
 /** What a pack needs from the cluster. The rest, and so which seats are free, comes from the replica. */
-export async function readRecords(parts: Parts, eventId: string, division: Division) {
+export async function readRecords(parts: OfflinePackDependencies, eventId: string, division: Division) {
   const at = instantOf(parts.clock)
   const parties = await statusesOf(parts, await parts.orders.partiesAt(eventId))
   return { eventId, at, division, parties, entered: await readManualTickets(parts, eventId) }
 }
-export type Records = Awaited<ReturnType<typeof readRecords>>
+export type OfflinePackRecords = Awaited<ReturnType<typeof readRecords>>
 
-function gathered(parts: Parts, { eventId, division, parties, entered }: Records) {
+function gathered(parts: OfflinePackDependencies, { eventId, division, parties, entered }: OfflinePackRecords) {
   const used = new Set(entered.map(({ blank: manualTicket }) => manualTicket))
   const doubleSales = entered.filter(({ state }) => state === 'clash')
   const { event, inventory } = performanceOf(parts, eventId)
@@ -50,7 +50,7 @@ function gathered(parts: Parts, { eventId, division, parties, entered }: Records
 type Gathered = ReturnType<typeof gathered>
 
 /** This till's pack for a performance, in the language of the venue's books. */
-export function packOf(parts: Parts, records: Records): Bundle {
+export function packOf(parts: OfflinePackDependencies, records: OfflinePackRecords): Bundle {
   const { at, division } = records
   const all = gathered(parts, records)
   const { event, issuer: venue, blanks: manualTickets, isWindow } = all
@@ -114,9 +114,9 @@ function guests({
   clashes: doubleSales,
   issuer,
   words: { text, formatMoney },
-}: Gathered): PaperSection[] {
+}: Gathered): DocumentSection[] {
   const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
-  const lines = named.flatMap(({ name, lines: own, order, row }): PaperLine[] => [
+  const lines = named.flatMap(({ name, lines: own, order, row }): DocumentLine[] => [
     {
       label: `[ ] ${name ? surnameFirst(name) : row.number} (${own.length})`,
       value: isToPay(row)
@@ -135,7 +135,7 @@ function guests({
     },
   ])
   const ticketsOf = (some: typeof parties) => some.flatMap(party => party.lines).length
-  const sums: PaperLine[] = [
+  const sums: DocumentLine[] = [
     { label: text.nameless, value: String(ticketsOf(parties) - ticketsOf(named)) },
     { label: text.total, value: String(ticketsOf(parties)), look: 'sum' },
   ]
@@ -162,14 +162,14 @@ function runsOf(seats: readonly Seat[], say: (seat: Seat) => string | undefined)
 
 const byArea = (
   { inventory, words }: Gathered,
-  linesOf: (areaId: string, area: AreaState) => PaperLine[],
-): PaperSection[] =>
+  linesOf: (areaId: string, area: AreaState) => DocumentLine[],
+): DocumentSection[] =>
   [...inventory.areas].map(([areaId, area]) => ({
     title: words.named(area.area?.value.name ?? ''),
     lines: linesOf(areaId, area),
   }))
 
-function seatsByRow(all: Gathered): PaperSection[] {
+function seatsByRow(all: Gathered): DocumentSection[] {
   const { parts, parties, division, event } = all
   const { text } = all.words
   const owners = new Map(
@@ -200,21 +200,21 @@ function seatsByRow(all: Gathered): PaperSection[] {
   })
 }
 
-function freeSeats(all: Gathered): PaperSection[] {
+function freeSeats(all: Gathered): DocumentSection[] {
   const { parts, division, inventory, event } = all
   const { text, named, formatMoney } = all.words
   const { seatKind } = catalogues[all.issuer.language].counterText
   const withKind = (row: string, { kind = 'seat' }: Seat) =>
     kind === 'seat' ? row : `${row} (${seatKind[kind]})`
   /** Each ticket's prices stand once, after the seats. */
-  const prices = new Map<string, Map<string, PaperLine>>()
+  const prices = new Map<string, Map<string, DocumentLine>>()
   const areas = byArea(all, (areaId, area) => {
     const own = new Set(shareOf(division, area, parts.terminalId))
-    function heading(place: { zone?: string }): PaperLine {
+    function heading(place: { zone?: string }): DocumentLine {
       const offers = offersAt(parts.replica.state, inventory, { areaId, ...place })
       for (const { choice, ticketName, priceName, totalMinor } of offers) {
         const line = { label: named(priceName), value: formatMoney(totalMinor, event.currency) }
-        const lines = prices.get(ticketName) ?? new Map<string, PaperLine>()
+        const lines = prices.get(ticketName) ?? new Map<string, DocumentLine>()
         prices.set(ticketName, lines.set(`${choice.ticketType} ${choice.priceType}`, line))
       }
       return { label: [...new Set(offers.map(offer => named(offer.ticketName)))].join(', '), look: 'head' }

@@ -1,19 +1,19 @@
 import { slotState } from '#shared/selling/occupancy'
 import { type Division, keyspace } from '../../data/keyspace'
 import { type AreaState, type EventInventory, shownState } from '../../data/replica'
-import { type Parts, performanceOf, rulesOf } from './parts'
+import { type OfflinePackDependencies, performanceOf, rulesOf } from './parts'
 
 const radix = 36
 
 export const isFree = (area: AreaState, slot: number): boolean => shownState(area, slot) === slotState.free
 
-export async function readDivision({ connection }: Parts, eventId: string): Promise<Division | undefined> {
+export async function readDivision({ connection }: OfflinePackDependencies, eventId: string): Promise<Division | undefined> {
   const kv = await connection.get(keyspace.pack.key(eventId))
   return kv && keyspace.pack.read(kv)
 }
 
 /** Divides the performance among the windows that are running. A window keeps the numbers of its blanks. */
-export function nextDivision(parts: Parts, eventId: string, before?: Division): Division {
+export function nextDivision(parts: OfflinePackDependencies, eventId: string, before?: Division): Division {
   const { notWindows, blanks: manualTickets } = rulesOf(parts)
   const running = [...new Set([parts.terminalId, ...parts.replica.state.presences.keys()])].sort()
   const selling = running.filter(terminalId => !notWindows.includes(terminalId))

@@ -5,7 +5,7 @@ import { listedEvent, loadedEvents } from '../../data/replica'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { readDivision } from './division'
 import type { SavedPacks } from './files'
-import { type Parts, rulesOf } from './parts'
+import { type OfflinePackDependencies, rulesOf } from './parts'
 
 const everyMs = 60_000
 /** A very large venue is saved less often: the till rests fifty times as long as it worked, up to a limit. */
@@ -21,7 +21,7 @@ const urgent = [keyspace.pack.name, keyspace.blank.name, 'config']
  * @param save with `isDue` once the pack's time has come, and until sales end
  */
 export function keepPacks(
-  parts: Parts,
+  parts: OfflinePackDependencies,
   files: SavedPacks,
   save: (eventId: string, isDue: boolean) => Promise<void>,
 ): BackgroundJob {

@@ -16,9 +16,9 @@ import { paperVenue, wordingOf } from '../paper'
 import type { Approved } from '../selling'
 import { manualTicketsOf, readDivision } from './division'
 import { offersFor } from './offers'
-import { type Parts, performanceOf, rulesOf, tillName } from './parts'
+import { type OfflinePackDependencies, performanceOf, rulesOf, tillName } from './parts'
 
-type Typed = Input<'packs', 'enter'>
+type ManualTicketInput = Input<'packs', 'enter'>
 
 /** Where a blank's guest is now. An exchange or another date has changed the place that was typed in. */
 const correctionMs = 3_600_000
@@ -38,14 +38,14 @@ function statusOf(
 }
 
 /** The order that has taken over from one whose performance was called off, or else that one. */
-async function lastOrderOf(connection: Parts['connection'], order: Order): Promise<Order> {
+async function lastOrderOf(connection: OfflinePackDependencies['connection'], order: Order): Promise<Order> {
   const nextId = order.rebooked?.at(-1)?.orderId
   const [next] = nextId ? await readOrders(connection, [nextId]) : []
   return next ? lastOrderOf(connection, next.order) : order
 }
 
 export async function readManualTickets(
-  { connection }: Parts,
+  { connection }: OfflinePackDependencies,
   eventId: string,
 ): Promise<EnteredManualTicket[]> {
   const stored = (await allUnder(connection, keyspace.blank.prefix(eventId))).map(keyspace.blank.read)
@@ -75,12 +75,12 @@ export async function readManualTickets(
 }
 
 /** Types in the blank tickets that were sold while the system was down. */
-export function createManualTickets(parts: Parts) {
+export function createManualTickets(parts: OfflinePackDependencies) {
   const { connection, replica, selling } = parts
   const { follow } = readingAgain(parts)
 
   /** A standing blank takes any free slot. In a full area it asks for the first, and so clashes. */
-  function slotOf({ eventId, choice }: Typed): number {
+  function slotOf({ eventId, choice }: ManualTicketInput): number {
     const area = performanceOf(parts, eventId).inventory.areas.get(choice.areaId)
     if (choice.slot !== undefined) return choice.slot
     if (!area?.area || area.section)
@@ -96,7 +96,7 @@ export function createManualTickets(parts: Parts) {
   }
 
   /** A blank that was voided in order to be corrected is still the same paper. */
-  async function correctedStartOf({ eventId, blank: manualTicket }: Typed): Promise<string | undefined> {
+  async function correctedStartOf({ eventId, blank: manualTicket }: ManualTicketInput): Promise<string | undefined> {
     const kv = await connection.get(keyspace.blank.key(eventId, String(manualTicket)))
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
     const voidedAt = before?.status === 'void' ? before.steps?.at(-1)?.at : undefined
@@ -105,7 +105,7 @@ export function createManualTickets(parts: Parts) {
   }
 
   /** Only a void frees a blank's number: a refunded blank was really sold. */
-  async function mark({ eventId, blank: manualTicket, orderId, choice }: Typed, line: TicketLine) {
+  async function mark({ eventId, blank: manualTicket, orderId, choice }: ManualTicketInput, line: TicketLine) {
     const key = keyspace.blank.key(eventId, String(manualTicket))
     const [kv, claimKv] = await Promise.all([connection.get(key), connection.get(claimKey(line))])
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
@@ -144,7 +144,7 @@ export function createManualTickets(parts: Parts) {
       const inventory = replica.state.inventories.get(eventId)
       return { offers: inventory ? offersFor(replica.state, inventory, seat) : [] }
     },
-    async enter(by: Approved, typed: Typed) {
+    async enter(by: Approved, typed: ManualTicketInput) {
       const { eventId, orderId, blank: manualTicket, choice, method } = typed
       // A restore may have lost the division. The paper is then all there is.
       const division = await readDivision(parts, eventId)

@@ -1,22 +1,22 @@
 import { bulkhead } from 'cockatiel'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
-import type { PackState } from '#shared/packs/contract'
+import type { OfflinePackState } from '#shared/packs/contract'
 import { packRules, usualPackRules } from '#shared/packs/pack'
 import { type Division, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { editRecord, found } from '../../terminal/edit-record'
 import { readingAgain } from '../../terminal/read-again'
-import { packOf, type Records, readRecords } from './contents'
+import { packOf, type OfflinePackRecords, readRecords } from './contents'
 import { manualTicketsOf, nextDivision, shareOf } from './division'
 import { type SavedPack, savedPacksIn } from './files'
 import { keepPacks } from './keeping'
-import { type Parts, performanceOf, rulesOf, tillName } from './parts'
+import { type OfflinePackDependencies, performanceOf, rulesOf, tillName } from './parts'
 import { strikeSoldSeats } from './striking'
 
 type OfEvent = { eventId: string }
 
-export function createPacks(parts: Parts) {
+export function createPacks(parts: OfflinePackDependencies) {
   const { replica, terminalId, paper, computer, signal: ending, log } = parts
   const files = savedPacksIn(computer.dataDir)
   const { follow, refresh } = readingAgain(parts)
@@ -24,7 +24,7 @@ export function createPacks(parts: Parts) {
   const turns = bulkhead(1, Number.MAX_SAFE_INTEGER)
   /** Reads have their own queue, so that one which waits for a lost cluster holds up no writing. */
   const reads = bulkhead(1, Number.MAX_SAFE_INTEGER)
-  const lastRead = new Map<string, Records>()
+  const lastRead = new Map<string, OfflinePackRecords>()
 
   const divisionOf = (by: Actor, eventId: string) => ({
     kind: keyspace.pack,
@@ -104,7 +104,7 @@ export function createPacks(parts: Parts) {
       .catch((err: unknown) => log.warn({ 'event.action': 'print-failed', err }, 'could not print a pack'))
   }
 
-  async function stateOf(eventId: string): Promise<PackState> {
+  async function stateOf(eventId: string): Promise<OfflinePackState> {
     const pack = await files.read(eventId)
     const tills = [...replica.state.terminals.values()].filter(({ hostedBy }) => !hostedBy)
     const shared = [...rulesOf(parts).notWindows, ...(pack?.windows ?? []).map(window => window.terminalId)]

@@ -1,12 +1,12 @@
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { loadedEvents } from '../../data/replica'
 import { restFactor } from './keeping'
-import type { Parts } from './parts'
+import type { OfflinePackDependencies } from './parts'
 
 const pause = { leastMs: 1_000, mostMs: 5_000 }
 
 /** Writes a pack again soon after its seats change, so that it offers none that were sold just before the system went down. */
-export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Promise<void>): BackgroundJob {
+export function strikeSoldSeats(parts: OfflinePackDependencies, rewrite: (eventId: string) => Promise<void>): BackgroundJob {
   const { replica, clock } = parts
   const changed = new Set<string>()
   let pauseMs = pause.leastMs

@@ -1,4 +1,4 @@
-import type { PaperLine } from '#shared/drawers/paper/model'
+import type { DocumentLine } from '#shared/drawers/paper/model'
 import { catalogues } from '#shared/languages/all'
 import type { Bundle } from '../paper'
 
@@ -9,7 +9,7 @@ article{border:1px dashed;padding:1em;break-inside:avoid;line-height:2.5}`
 
 const escaped = (text: string) => text.replace(/[&<>"]/g, sign => `&#${sign.charCodeAt(0)};`)
 const tag = (name: string, text = '') => `<${name}>${escaped(text)}</${name}>`
-const line = ({ label, value, look }: PaperLine) =>
+const line = ({ label, value, look }: DocumentLine) =>
   `<p class="${look ?? ''}">${tag('span', label)}${tag('span', value)}</p>`
 
 /** The pack as one file for any browser. Unlike a PDF, it costs a selling till next to nothing to write it again. */

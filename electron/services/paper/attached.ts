@@ -4,7 +4,7 @@ import type { InstalledPrinter } from '#shared/paper/system-printer'
 import type { TillPrinters } from '#shared/paper/till-printers'
 import type { Log } from '../../platform/logging/log'
 import { platform } from '../../platform/os'
-import type { Outlet, Piece, PrintHooks } from './printable'
+import type { Outlet, PrintItem, PrintHooks } from './printable'
 import { createPrinter, type Printer, PrinterFailure } from './printer'
 import { rollBytes } from './roll/papers'
 import { needsModel, widthOf } from './roll/width'
@@ -19,7 +19,7 @@ export interface Attached {
    * Prints each piece on its printer, in order.
    * @throws PrinterFailure, also if the till has no printer for a piece; the reason of the signal
    */
-  print(pieces: readonly Piece[], hooks: PrintHooks): Promise<void>
+  print(pieces: readonly PrintItem[], hooks: PrintHooks): Promise<void>
   openDrawer(): Promise<DrawerOutcome>
   /** Asks the printers for their states. Call it between two jobs. */
   look(): Promise<void>
@@ -30,7 +30,7 @@ export interface Attached {
 }
 
 /** An outlet, and what tells its printer from others. */
-interface Known extends Outlet {
+interface AttachedPrinter extends Outlet {
   key: string
   /** The name of its print queue. */
   name?: string
@@ -63,7 +63,7 @@ export function attachPrinters(options: {
     }
     return last
   }
-  const ofRoll = (settings: PrinterSettings): Known => {
+  const ofRoll = (settings: PrinterSettings): AttachedPrinter => {
     const { key, printer } = rollPrinter(settings)
     const print: Outlet['print'] = (pieces, hooks) =>
       printer.print({
@@ -74,7 +74,7 @@ export function attachPrinters(options: {
     const route = routeTo(settings.address)
     return { key, print, look: printer.look, ...(route.kind === 'queue' && { name: route.name }) }
   }
-  const ofSystem = (printer: InstalledPrinter): Known => ({
+  const ofSystem = (printer: InstalledPrinter): AttachedPrinter => ({
     ...systemOutlet(printer, options, label => labels.set(printer.name, label)),
     key: printer.name,
     name: printer.name,
@@ -82,7 +82,7 @@ export function attachPrinters(options: {
   })
 
   /** The same object for both, if one roll printer takes all. */
-  const outlets = (): Record<Piece['on'], Known | undefined> => {
+  const outlets = (): Record<PrintItem['on'], AttachedPrinter | undefined> => {
     const { printer, systemPrinter } = settings() ?? {}
     const roll = printer && ofRoll(printer)
     return {
@@ -91,17 +91,17 @@ export function attachPrinters(options: {
     }
   }
   const all = () => [...new Set(Object.values(outlets()))].filter(outlet => outlet !== undefined)
-  const stateOf = ({ key, needsDesktop }: Known) =>
+  const stateOf = ({ key, needsDesktop }: AttachedPrinter) =>
     needsDesktop ? 'needs-desktop' : (states.get(key) ?? 'unknown')
 
-  const became = ({ key }: Known, state: PrinterView['state']) => {
+  const became = ({ key }: AttachedPrinter, state: PrinterView['state']) => {
     if (states.get(key) === state) return
     states.set(key, state)
     onChange()
   }
 
   /** Prints the pieces of a job that follow `from` earlier ones. */
-  async function printOn(outlet: Known, pieces: readonly Piece[], from: number, hooks: PrintHooks) {
+  async function printOn(outlet: AttachedPrinter, pieces: readonly PrintItem[], from: number, hooks: PrintHooks) {
     const dropped = new AbortController()
     running = { key: outlet.key, dropped }
     try {

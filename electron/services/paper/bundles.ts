@@ -1,6 +1,6 @@
 import { hasReceiptPrinter, type TillPrinters } from '#shared/paper/till-printers'
-import type { HeadedPaper } from './documents/drawer'
-import type { TicketPaper } from './documents/ticket'
+import type { HeadedDocument } from './documents/drawer'
+import type { TicketDocument } from './documents/ticket'
 import { billPage } from './drawing/bill-page'
 import { loadCanvas } from './drawing/canvas'
 import { a4Drawing, ticketsDrawing } from './drawing/drawings'
@@ -12,8 +12,8 @@ import type { Spool } from './spool'
 /** Lists, and tickets that belong to no order. It has all its words, so it can be drawn without the cluster. */
 export interface Bundle {
   title: string
-  lists: HeadedPaper[]
-  tickets: TicketPaper[]
+  lists: HeadedDocument[]
+  tickets: TicketDocument[]
 }
 
 export async function bundlePdf(bundle: Bundle): Promise<Buffer> {

@@ -1,6 +1,6 @@
-import type { PaperSubject } from '#shared/drawers/paper/index'
+import type { DocumentSubject } from '#shared/drawers/paper/index'
 import { markOf } from '#shared/drawers/shift'
-import type { DrawerPaperName } from '#shared/paper/contract'
+import type { DrawerDocumentName } from '#shared/paper/contract'
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, type StoredJob } from './journal'
@@ -13,7 +13,7 @@ export type DrawerJob = StoredJob & Required<Pick<StoredJob, 'drawer'>>
  */
 export function drawerJob(
   { journal, terminalId, clock }: Uses<'terminalId' | 'clock'> & { journal: PrintJournal },
-  subject: PaperSubject,
+  subject: DocumentSubject,
 ): DrawerJob {
   const { number, at, terminalId: madeAt = terminalId } = aboutOf(subject)
   const jobId = `${subject.is}.${number}.${at}`
@@ -38,7 +38,7 @@ export function wasOut(journal: PrintJournal, jobId: string): boolean {
   return record !== undefined && (record.sent > 0 || record.job.drawer?.isCopy === true)
 }
 
-function aboutOf(subject: PaperSubject): { number: number; at: string; terminalId?: string } {
+function aboutOf(subject: DocumentSubject): { number: number; at: string; terminalId?: string } {
   if (subject.is === 'slip') return subject.movement
   if (subject.is === 'z') return { ...subject.closing, number: subject.closing.z }
   const { shift, at } = subject.is === 'x' ? subject.interim : subject.count
@@ -46,7 +46,7 @@ function aboutOf(subject: PaperSubject): { number: number; at: string; terminalI
 }
 
 /** How a page asks for this paper. */
-export function nameOf(subject: PaperSubject): DrawerPaperName {
+export function nameOf(subject: DocumentSubject): DrawerDocumentName {
   if (subject.is === 'slip') return { is: 'slip', day: subject.movement.day, number: subject.movement.number }
   const { shift } =
     subject.is === 'z' ? subject.closing : subject.is === 'x' ? subject.interim : subject.count

@@ -2,14 +2,14 @@ import { isAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { DrawersState, Interim } from '#shared/drawers/contract'
-import type { PaperSubject } from '#shared/drawers/paper/index'
+import type { DocumentSubject } from '#shared/drawers/paper/index'
 import { shiftMark } from '#shared/drawers/shift-mark'
-import type { DrawerPaperName } from '#shared/paper/contract'
+import type { DrawerDocumentName } from '#shared/paper/contract'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
 import type { SessionUser } from '#shared/users/session-contract'
 import { keyspace } from '../../data/keyspace'
 import { auditPart } from '../../data/keyspace/audit-chain'
-import type { Told } from '../../data/replica'
+import type { ObservableState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { lastRecords } from '../../terminal/last-records'
 import type { TerminalParts } from '../../terminal/uses'
@@ -19,11 +19,11 @@ import type { Signatures } from './documents/signatures'
 import { drawerJob } from './drawer-job'
 import { drawerPdf } from './drawing/pdf'
 import { isDone, type PrintJournal, type StoredJob } from './journal'
-import type { Printing } from './settings'
+import type { PrintSettings } from './settings'
 import type { Spool } from './spool'
 
 /** X and Z reports, provisional counts and slips, and the cash drawer for trays and movements. */
-export interface DrawerPapers extends Service<'paper', 'printDrawerPaper' | 'drawerPdf', SessionUser> {
+export interface DrawerDocuments extends Service<'paper', 'printDrawerPaper' | 'drawerPdf', SessionUser> {
   /** Prints what a step on the drawers puts on paper, and opens the cash drawer if a hand must reach into it. */
   afterDrawer(done: DrawerDone): void
   /** Asks the cashier about a Z report that this till made just before it died. @throws ClusterFailure */
@@ -32,30 +32,30 @@ export interface DrawerPapers extends Service<'paper', 'printDrawerPaper' | 'dra
 
 /** What paper needs of the drawers. */
 export interface DrawerSources extends Service<'drawers', 'closing'> {
-  readonly state: Told<DrawersState>
+  readonly state: ObservableState<DrawersState>
   interim(by: SessionUser, step: Input<'drawers', 'interim'>): Promise<Interim>
 }
 
-interface Options extends TerminalParts {
+interface DrawerDocumentOptions extends TerminalParts {
   drawers: DrawerSources
   signing: Signatures
   journal: PrintJournal
   spool: Spool
-  settings(): Printing | undefined
+  settings(): PrintSettings | undefined
 }
 
 /** A closing reaches the print journal within moments, so few audit records can have followed it. */
 const recordsRead = 20
 
-export function createDrawerPapers(options: Options): DrawerPapers {
+export function createDrawerPapers(options: DrawerDocumentOptions): DrawerDocuments {
   const { connection, drawers, journal, spool, settings, log } = options
-  const jobFor = (subject: PaperSubject) => drawerJob(options, subject)
+  const jobFor = (subject: DocumentSubject) => drawerJob(options, subject)
 
   async function subjectOf(
     by: SessionUser,
     operationId: string,
-    name: DrawerPaperName,
-  ): Promise<PaperSubject> {
+    name: DrawerDocumentName,
+  ): Promise<DocumentSubject> {
     if (name.is === 'slip') {
       const kv = await connection.get(keyspace.movement.key(name.day, auditPart(name.number)))
       return { is: 'slip', movement: keyspace.movement.read(found(kv, 'movement', String(name.number))) }
@@ -68,7 +68,7 @@ export function createDrawerPapers(options: Options): DrawerPapers {
     return { is, count: found(count, 'shift', String(shift.number)), currency }
   }
 
-  function printedBy(done: DrawerDone): PaperSubject | undefined {
+  function printedBy(done: DrawerDone): DocumentSubject | undefined {
     const { rules, currency } = drawers.state.state()
     if (done.is === 'moved') return rules.printsSlips ? { is: 'slip', movement: done.movement } : undefined
     if (done.is === 'provisional') return { ...done, currency }

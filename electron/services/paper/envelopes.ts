@@ -1,4 +1,4 @@
-import type { PaperDesk } from '#shared/paper/contract'
+import type { PrintStatus } from '#shared/paper/contract'
 import type { Feed } from '../../data/replica'
 import { isDone, type PrintJournal, type StoredJob } from './journal'
 import type { Spool } from './spool'
@@ -10,7 +10,7 @@ export interface EnvelopeJob {
 
 /** Adds the job, unless the journal has it: then it goes on after its last confirmed piece. */
 export async function queueEnvelope(
-  { spool, journal, desk }: { spool: Spool; journal: PrintJournal; desk: Feed<PaperDesk, PaperDesk> },
+  { spool, journal, desk }: { spool: Spool; journal: PrintJournal; desk: Feed<PrintStatus, PrintStatus> },
   job: StoredJob,
 ): Promise<EnvelopeJob> {
   const known = journal.jobs.get(job.jobId)

@@ -1,7 +1,7 @@
-import type { PaperDesk } from '#shared/paper/contract'
+import type { PrintStatus } from '#shared/paper/contract'
 import type { Feed } from '../../data/replica'
 import type { StoredJob } from './journal'
-import type { Piece } from './printable'
+import type { PrintItem } from './printable'
 import type { Spool } from './spool'
 
 /** Forty tickets come out well within this time. */
@@ -15,7 +15,7 @@ const slipPatienceMs = 10_000
  */
 export async function printNow(
   spool: Spool,
-  desk: Feed<PaperDesk, PaperDesk>,
+  desk: Feed<PrintStatus, PrintStatus>,
   job: StoredJob,
 ): Promise<boolean> {
   await spool.add(job, { kick: false })
@@ -30,7 +30,7 @@ export async function printNow(
 }
 
 /** The same for a slip, which is in no journal. @returns whether it came out */
-export async function printSlipNow(spool: Spool, piece: Piece): Promise<boolean> {
+export async function printSlipNow(spool: Spool, piece: PrintItem): Promise<boolean> {
   await spool.look()
   return spool.printer().state === 'ready' && spool.slip(piece, AbortSignal.timeout(slipPatienceMs))
 }

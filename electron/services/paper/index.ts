@@ -3,8 +3,8 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Drawers } from '../drawers'
 import type { Orders } from '../orders'
-import type { Selling } from '../selling'
-import type { Signing } from '../signing'
+import type { SellingService } from '../selling'
+import type { SigningService } from '../signing'
 import { createPaper } from './service'
 import type { SystemPrinters } from './system/host'
 
@@ -13,21 +13,21 @@ export { whereabouts } from './documents/places'
 export { locatedAt } from './documents/ticket'
 export { letterheadOf, paperVenue } from './documents/venue'
 export { wordingOf } from './documents/wording'
-export type { Paper } from './service'
+export type { PrintService } from './service'
 export type { SystemPrinters } from './system/host'
 
-type Needs = {
-  selling: Selling
+type PrintDependencies = {
+  selling: SellingService
   drawers: Drawers
   orders: Orders
-  signing: Signing
+  signing: SigningService
   /** The printers that the system lists, where the host can print on them. */
   printers?: SystemPrinters | undefined
 }
 
 export const paperCapability = capability({
   alsoIn: ['training'],
-  async start(terminal: Terminal & Needs) {
+  async start(terminal: Terminal & PrintDependencies) {
     const { running, patience, selling, drawers, ownDir: dataDir } = terminal
     const { ticketKey } = keptIn(dataDir)
     const paper = running.add(

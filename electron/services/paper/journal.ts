@@ -1,4 +1,4 @@
-import type { PaperSubject } from '#shared/drawers/paper/index'
+import type { DocumentSubject } from '#shared/drawers/paper/index'
 import type { Place } from '#shared/orders/order'
 import { cutTornLine, linesOf, openJournalFile } from '../../platform/files/journal-file'
 import { writeWhole } from '../../platform/files/write-whole'
@@ -22,7 +22,7 @@ export interface StoredJob {
   isRefund?: boolean
   at: string
   /** The job is for a paper of the drawer instead: `orderId` is empty, and this takes the place of the receipt. */
-  drawer?: { subject: PaperSubject; isCopy: boolean }
+  drawer?: { subject: DocumentSubject; isCopy: boolean }
 }
 
 /** A job and how far it got. Pieces below `printed` are out; those up to `sent` may be. */
@@ -33,7 +33,7 @@ export interface JobRecord {
   dismissed: boolean
 }
 
-type Line =
+type PrintJournalLine =
   | { t: 'pending'; job: StoredJob }
   | { t: 'sent' | 'confirmed'; jobId: string; pieces: number }
   | { t: 'dismissed'; jobId: string }
@@ -79,7 +79,7 @@ export async function openPrintJournal(path: string, log: Log, now: number): Pro
     jobs.delete(jobId)
     forgotten++
   }
-  const take = (line: Line) => {
+  const take = (line: PrintJournalLine) => {
     if (line.t === 'pending') {
       jobs.delete(line.job.jobId)
       jobs.set(line.job.jobId, { job: line.job, sent: 0, printed: 0, dismissed: false })
@@ -96,13 +96,13 @@ export async function openPrintJournal(path: string, log: Log, now: number): Pro
     else record.printed = line.pieces
   }
   await cutTornLine(path, log)
-  for await (const line of linesOf<Line>(path, log)) take(line)
+  for await (const line of linesOf<PrintJournalLine>(path, log)) take(line)
   for (const [jobId, record] of jobs)
     if (isDone(record) && now - Date.parse(record.job.at) > rememberedMs) forget(jobId)
   if (forgotten > 0) await rewrite(path, [...jobs.values()].flatMap(linesAbout), log)
 
-  const file = await openJournalFile<Line>(path)
-  const append = (line: Line) => {
+  const file = await openJournalFile<PrintJournalLine>(path)
+  const append = (line: PrintJournalLine) => {
     file.append(line)
     take(line)
   }
@@ -125,7 +125,7 @@ export async function openPrintJournal(path: string, log: Log, now: number): Pro
   }
 }
 
-function linesAbout({ job, sent, printed, dismissed }: JobRecord): Line[] {
+function linesAbout({ job, sent, printed, dismissed }: JobRecord): PrintJournalLine[] {
   const { jobId } = job
   return [
     { t: 'pending', job },
@@ -136,7 +136,7 @@ function linesAbout({ job, sent, printed, dismissed }: JobRecord): Line[] {
 }
 
 /** A disk that is full leaves the file as it was. */
-async function rewrite(path: string, lines: readonly Line[], log: Log): Promise<void> {
+async function rewrite(path: string, lines: readonly PrintJournalLine[], log: Log): Promise<void> {
   try {
     await writeWhole(path, lines.map(line => `${JSON.stringify(line)}\n`).join(''))
   } catch (error) {

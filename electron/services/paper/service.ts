@@ -6,14 +6,14 @@ import type { Service } from '#shared/contract/service'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
-import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/paper/contract'
+import type { DrawerOutcome, PrintStatus, PrinterView } from '#shared/paper/contract'
 import { hasReceiptPrinter, hasTicketPrinter, type TillPrinters } from '#shared/paper/till-printers'
 import type { SessionUser } from '#shared/users/session-contract'
 import { Feed, settingOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { platform } from '../../platform/os'
-import type { Queue } from '../../platform/os/model'
-import type { Kept } from '../../terminal/kept'
+import type { PrintQueue } from '../../platform/os/model'
+import type { PersistedValue } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { revokeTicketKey, ticketKeysOf } from '../codes'
 import { type Orders, readOrder } from '../orders'
@@ -25,7 +25,7 @@ import { headedPaper } from './documents/drawer'
 import { giftsOf } from './documents/gift'
 import type { Signatures } from './documents/signatures'
 import { wasOut } from './drawer-job'
-import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
+import { createDrawerPapers, type DrawerDocuments, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
 import { ticketsPdf } from './drawing/pdf'
 import { type EnvelopeJob, queueEnvelope } from './envelopes'
@@ -34,18 +34,18 @@ import { openPrintJournal, piecesOf } from './journal'
 import { jobOf } from './order-job'
 import { type Printable, pieceOf } from './printable'
 import { isReceiptCopy, lastReceipt } from './receipt-copies'
-import { createSettings, type Printing } from './settings'
+import { createSettings, type PrintSettings } from './settings'
 import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
 import type { SystemPrinters } from './system/host'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
-export interface Paper
+export interface PrintService
   extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets' | 'envelopesPdf'>,
-    DrawerPapers,
+    DrawerDocuments,
     Service<'paper', 'printReceipt' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
-  readonly desk: Feed<PaperDesk, PaperDesk>
+  readonly desk: Feed<PrintStatus, PrintStatus>
   /**
    * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody
    * waits for it, and the same step is never printed again.
@@ -75,10 +75,10 @@ export interface Paper
   close(): Promise<void>
 }
 
-export interface PaperOptions extends TerminalParts {
+export interface PrintServiceOptions extends TerminalParts {
   dataDir: string
   /** The private key that signs tickets. */
-  ticketKey: Kept<string>
+  ticketKey: PersistedValue<string>
   drawers: DrawerSources
   signing: Signatures
   orders: Pick<Orders, 'partiesAt'>
@@ -89,7 +89,7 @@ export interface PaperOptions extends TerminalParts {
 const rememberedDrawers = 100
 
 /** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
-export async function createPaper(options: PaperOptions): Promise<Paper> {
+export async function createPaper(options: PrintServiceOptions): Promise<PrintService> {
   const { connection, replica, dataDir, clock, auditLog, printers, log } = options
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
@@ -121,12 +121,12 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
         ? { is: 'drawer', paper: await headedPaper(options, job.drawer.subject, wasOut(journal, job.jobId)) }
         : documents.piece(job, piece, order ?? (await readOrder(connection, job.orderId))),
   })
-  const now = (): PaperDesk => ({
+  const now = (): PrintStatus => ({
     printer: spool.printer(),
     jobs: spool.jobs(),
     drawerShutAt: spool.shutAt(),
   })
-  const desk = new Feed<PaperDesk, PaperDesk>(() => ({ epoch, revision: changes, value: now() }))
+  const desk = new Feed<PrintStatus, PrintStatus>(() => ({ epoch, revision: changes, value: now() }))
   const drawers = new Map<string, Promise<DrawerOutcome>>()
 
   const requirePrinter = (has: (till: TillPrinters | undefined) => boolean = hasTicketPrinter) => {
@@ -141,7 +141,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       )
       return piece >= 0 && (piece < sent || !dismissed)
     })
-  const saleOf = (order: Order, { printsTickets, printsReceipt }: Printing) =>
+  const saleOf = (order: Order, { printsTickets, printsReceipt }: PrintSettings) =>
     jobOf(options, order, printsTickets && !order.isForCollection ? keptLines(order) : [], {
       jobId: `${order.orderId}.sale`,
       gifts: printsTickets ? giftsOf(order) : [],
@@ -312,7 +312,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     async systemPrinters() {
       const [listed, queues] = await Promise.all([printers?.list(), platform.printers.queues()])
-      const named = ({ name, label }: Queue) => ({ name, label })
+      const named = ({ name, label }: PrintQueue) => ({ name, label })
       return { printers: listed?.map(named), queues: queues === 'unknown' ? undefined : queues.map(named) }
     },
     ticketKeys: async () => ({ terminals: ticketKeysOf(replica.state, options.terminalId) }),

@@ -7,23 +7,23 @@ import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
 
 /** A till's printers, and what it does with them by itself. */
-export interface Printing extends TillPrinters {
+export interface PrintSettings extends TillPrinters {
   printsTickets: boolean
   printsReceipt: boolean
   opensDrawer: boolean
 }
 
 /** A terminal's printers, as its permanent record has them. */
-export interface Settings {
+export interface PrintSettingsStore {
   /** The key of that record. */
   readonly key: string
   /** Absent: nothing is printed here. */
-  readonly current: Printing | undefined
+  readonly current: PrintSettings | undefined
   /** Replaces all printers. @throws Refusal `EDITED_MEANWHILE` */
   set(by: SessionUser, step: Input<'paper', 'setPrinter'>): Promise<void>
 }
 
-function printingOf({ printer: stored, systemPrinter }: StoredTerminal): Printing | undefined {
+function printingOf({ printer: stored, systemPrinter }: StoredTerminal): PrintSettings | undefined {
   const printer = stored && fromStoredPrinter(stored)
   const own = systemPrinter ?? printer
   return (
@@ -39,7 +39,7 @@ function printingOf({ printer: stored, systemPrinter }: StoredTerminal): Printin
 
 export async function createSettings(
   options: Uses<'connection' | 'terminalId' | 'auditLog'>,
-): Promise<Settings> {
+): Promise<PrintSettingsStore> {
   const { connection, terminalId } = options
   const key = keyspace.terminal.key(terminalId)
   const kv = await connection.get(key)

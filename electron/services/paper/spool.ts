@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { DrawerOutcome, PaperJob, PrinterView } from '#shared/paper/contract'
+import type { DrawerOutcome, PrintJobStatus, PrinterView } from '#shared/paper/contract'
 import type { TillPrinters } from '#shared/paper/till-printers'
 import { type Clock, instantOf } from '../../platform/clock'
 import type { Log } from '../../platform/logging/log'
@@ -8,7 +8,7 @@ import { attachPrinters } from './attached'
 import { nameOf } from './drawer-job'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
 import { latestOf } from './latest-order'
-import type { Piece, Printable } from './printable'
+import type { PrintItem, Printable } from './printable'
 import { PrinterFailure } from './printer'
 import type { SystemPrinters } from './system/host'
 
@@ -16,7 +16,7 @@ import type { SystemPrinters } from './system/host'
 export interface Spool {
   printer(): PrinterView
   /** The jobs that are not done, and the last ones that are; the newest first. */
-  jobs(): PaperJob[]
+  jobs(): PrintJobStatus[]
   /**
    * Prints a new job, which may have no paper at all. With `kick` the drawer opens first, and never again for this job.
    * Pass the current `order` if it is known. Resolves when the job is on disk.
@@ -39,7 +39,7 @@ export interface Spool {
    * @param dropAt gives it up if it has not come out by then
    * @returns whether it came out
    */
-  slip(pieces: Piece | Piece[], dropAt?: AbortSignal): Promise<boolean>
+  slip(pieces: PrintItem | PrintItem[], dropAt?: AbortSignal): Promise<boolean>
   /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
   retry(jobId: string): Promise<void>
   /** Drops the rest of the job. @throws Refusal `NOT_FOUND` */
@@ -50,9 +50,9 @@ export interface Spool {
 /** How many jobs that are done are still shown. */
 const doneShown = 8
 
-interface Work {
-  state: PaperJob['state']
-  problem?: PaperJob['problem']
+interface SpoolWork {
+  state: PrintJobStatus['state']
+  problem?: PrintJobStatus['problem']
   cancel?: AbortController
 }
 
@@ -69,14 +69,14 @@ export function createSpool(options: {
   onChange(): void
 }): Spool {
   const { journal, settings, read, clock, log, onChange } = options
-  const works = new Map<string, Work>()
+  const works = new Map<string, SpoolWork>()
   const closing = new AbortController()
   const printer = attachPrinters(options)
   /** Jobs run one at a time. Given two at once, the printer would take only one, or mix them. */
   let last: Promise<unknown> = Promise.resolve()
   let queued = 0
   /** Why a slip waits. A slip is not shown, so the jobs behind it show its reason. */
-  let slipDelay: PaperJob['problem']
+  let slipDelay: PrintJobStatus['problem']
   let shutAt: string | undefined
 
   // Unfinished jobs of an earlier run are never printed automatically: the cashier decides.
@@ -104,7 +104,7 @@ export function createSpool(options: {
     const pieces = Array.from(
       { length: left },
       // A receipt shows the order as its step left it. A ticket must still be valid when it is printed.
-      (_, n): Piece =>
+      (_, n): PrintItem =>
         job.receipt && n === left - 1
           ? { on: 'receipts', read: () => read(job, from + n, order) }
           : { on: 'tickets', read: async () => read(job, from + n, await latest?.()) },
@@ -135,7 +135,7 @@ export function createSpool(options: {
     }
   }
 
-  const failed = (error: unknown, record: JobRecord, work: Work) => {
+  const failed = (error: unknown, record: JobRecord, work: SpoolWork) => {
     if (error instanceof PrinterFailure) {
       work.problem = error.problem
     } else if (isRefusal(error, 'TICKET_KEY_REVOKED')) {
@@ -150,7 +150,7 @@ export function createSpool(options: {
     end(record, work, record.sent > record.printed ? 'unsure' : 'failed')
   }
 
-  const end = (record: JobRecord, work: Work, state: 'unsure' | 'failed') => {
+  const end = (record: JobRecord, work: SpoolWork, state: 'unsure' | 'failed') => {
     if (record.dismissed) works.delete(record.job.jobId)
     else work.state = state
     onChange()
@@ -175,7 +175,7 @@ export function createSpool(options: {
     }
   }
 
-  const known = (jobId: string): { record: JobRecord; work: Work } => {
+  const known = (jobId: string): { record: JobRecord; work: SpoolWork } => {
     const record = journal.jobs.get(jobId)
     const work = works.get(jobId)
     if (!record || !work || record.dismissed) throw new Refusal('NOT_FOUND', { what: 'print job', id: jobId })
@@ -272,7 +272,7 @@ export function createSpool(options: {
   }
 }
 
-function viewOf(record: JobRecord, state: PaperJob['state'], problem: PaperJob['problem']): PaperJob {
+function viewOf(record: JobRecord, state: PrintJobStatus['state'], problem: PrintJobStatus['problem']): PrintJobStatus {
   const { job, sent, printed } = record
   const { jobId, orderId, number, at, receipt, places, gifts, drawer } = job
   return {

@@ -5,7 +5,7 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import { creditsOf } from './documents/gift'
 
 /** What a step that was carried out on an order means for paper and drawer. */
-export interface StepPaper {
+export interface StepPrintout {
   /** The step made the order `sold`, so it prints the papers of a sale. */
   isSale: boolean
   /** The tickets that are new with this step. */
@@ -26,7 +26,7 @@ export interface StepPaper {
  * Reads off `order`, as it stands after the step `operationId`, what that step puts on paper: the tickets that an
  * exchange took, the place that a swap brought, and the receipt of money that was paid or given back.
  */
-export function stepPaper(order: Order, operationId: string): StepPaper {
+export function stepPaper(order: Order, operationId: string): StepPrintout {
   const mark = order.steps?.find(step => step.operationId === operationId)
   const payments = order.payments.filter(({ paymentId, takenIn }) =>
     takenIn ? takenIn === operationId : paymentId.startsWith(`${operationId}.`),

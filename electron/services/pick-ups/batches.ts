@@ -7,14 +7,14 @@ import { keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { mayBeListed, type Parts, stateOf, statusesOf, ticketsHash } from './status'
+import { mayBeListed, type CollectionDependencies, stateOf, statusesOf, ticketsHash } from './status'
 
 interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document' | 'markPrinted'> {
   isPrinting(eventId: string): boolean
 }
 
 /** Prints envelopes one at a time, so that a sale's tickets come between two, and a jam leaves only one in doubt. */
-export function createBatches(parts: Parts, onChange: () => void): Batches {
+export function createBatches(parts: CollectionDependencies, onChange: () => void): Batches {
   const { connection, replica, terminalId, orders, paper, signal, log } = parts
   const running = new Map<string, { isStopped: boolean }>()
 

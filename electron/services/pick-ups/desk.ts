@@ -8,10 +8,10 @@ import { instantOf } from '../../platform/clock'
 import { requireUnlocked } from '../../terminal/require-unlocked'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { type Parts, stateOf, ticketsHash } from './status'
+import { type CollectionDependencies, stateOf, ticketsHash } from './status'
 
 /** What a cashier does with one pick-up. */
-export function createDesk(parts: Parts): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {
+export function createDesk(parts: CollectionDependencies): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {
   const { connection, replica, clock, paper } = parts
 
   async function paidOrder(orderId: string) {

@@ -1,30 +1,30 @@
 import type { Order } from '#shared/orders/order'
-import { type Envelope, keyspace } from '../../data/keyspace'
+import { type CollectionEnvelope, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
-import { type Change, editRecord } from '../../terminal/edit-record'
+import { type RecordChange, editRecord } from '../../terminal/edit-record'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { handOut } from '../audience'
-import { type Parts, ticketsHash } from './status'
+import { type CollectionDependencies, ticketsHash } from './status'
 
 export const editEnvelope = (
-  parts: Parts,
+  parts: CollectionDependencies,
   by: Actor,
   { orderId, number }: Order,
-  change: (now: Envelope) => Change<Envelope> | Promise<Change<Envelope>>,
-): Promise<Envelope> =>
+  change: (now: CollectionEnvelope) => RecordChange<CollectionEnvelope> | Promise<RecordChange<CollectionEnvelope>>,
+): Promise<CollectionEnvelope> =>
   editRecord(parts, { kind: keyspace.envelope, key: keyspace.envelope.key(orderId), by, what: number }, now =>
     change(now ?? { orderId }),
   )
 
 /** Sets fields that need no audit record. */
-export const noteOnEnvelope = (parts: Parts, by: Actor, order: Order, fields: Partial<Envelope>) =>
+export const noteOnEnvelope = (parts: CollectionDependencies, by: Actor, order: Order, fields: Partial<CollectionEnvelope>) =>
   editEnvelope(parts, by, order, now => ({ value: { ...now, ...fields }, unrecorded: true }))
 
 /** Once its tickets are on paper, the kiosk does not print an order, and its shop cannot take it back. */
-export async function closeToOutsiders(parts: Parts, by: Actor, order: Order): Promise<void> {
+export async function closeToOutsiders(parts: CollectionDependencies, by: Actor, order: Order): Promise<void> {
   if (isPaidUnattended(parts.replica.state, order)) await handOut(parts, by, order)
 }
 
 /** A batch and a hand-out share this id, so that a till prints the same tickets once. */
-export const jobIdOf = (parts: Parts, order: Order): string =>
+export const jobIdOf = (parts: CollectionDependencies, order: Order): string =>
   `${order.orderId}.envelope.${ticketsHash(parts, order)}`

@@ -3,13 +3,13 @@ import type { Routes } from '../../terminal/routes'
 import { createBatches } from './batches'
 import { createDesk } from './desk'
 import { createLists } from './lists'
-import { type Needs, statusesOf } from './status'
+import { type CollectionServices, statusesOf } from './status'
 
 export { statusesOf }
 
 export const pickUpsCapability = capability({
   alsoIn: ['training'],
-  start(terminal: Terminal & Needs) {
+  start(terminal: Terminal & CollectionServices) {
     const batches = createBatches(terminal, () => lists.refresh())
     const lists = createLists(terminal, batches.isPrinting)
     return { pickUps: { ...lists, ...batches, ...createDesk(terminal) } }

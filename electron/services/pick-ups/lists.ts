@@ -1,12 +1,12 @@
 import { isListed } from '#shared/events/event'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import type { PickUpList } from '#shared/pick-ups/contract'
+import type { CollectionList } from '#shared/pick-ups/contract'
 import { keyspace } from '../../data/keyspace'
 import type { Touched } from '../../data/replica'
 import { readingAgain } from '../../terminal/read-again'
 import { orderIdIn, orderKey, readOrders } from '../orders'
-import { mayBeListed, type Parts, statusesOf } from './status'
+import { mayBeListed, type CollectionDependencies, statusesOf } from './status'
 
 /** Beside the order, a row follows from these. */
 const kinds = [
@@ -19,7 +19,7 @@ const kinds = [
 ]
 const mayChangeRows = (touched: Touched) => kinds.some(({ name }) => touched.kinds.has(name))
 
-export function createLists(parts: Parts, isPrinting: (eventId: string) => boolean) {
+export function createLists(parts: CollectionDependencies, isPrinting: (eventId: string) => boolean) {
   const { orders, connection, replica, clock } = parts
   const isOver = ({ eventId, eventStart }: TicketLine) =>
     !isListed(replica.state.inventories.get(eventId)?.event?.value ?? { start: eventStart }, clock.now())
@@ -36,7 +36,7 @@ export function createLists(parts: Parts, isPrinting: (eventId: string) => boole
       // Only the first read takes all orders of the event. Later ones take those with a name, and those that changed.
       let named = new Set<string>()
       let changed: string[] | undefined
-      async function read(): Promise<PickUpList> {
+      async function read(): Promise<CollectionList> {
         const orderIds = changed && new Set([...named, ...changed])
         changed = []
         const parties = (await orders.partiesAt(eventId, orderIds)).filter(mayBeListed)

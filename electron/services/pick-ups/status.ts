@@ -5,24 +5,24 @@ import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
-import type { PickUp } from '#shared/pick-ups/pick-up'
+import type { Collection } from '#shared/pick-ups/pick-up'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { readKeys } from '../../cluster/etcd/read-keys'
-import { claimKey, type Envelope, keyspace } from '../../data/keyspace'
+import { claimKey, type CollectionEnvelope, keyspace } from '../../data/keyspace'
 import { withEventsNow } from '../../data/replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
 import { wouldStayHeld } from '../house-seats'
-import { cameOf, type Entered, type Orders, type Party, readEarlierEntries, readEntries } from '../orders'
-import type { Paper } from '../paper'
+import { cameOf, type Entered, type Orders, type EventParty, readEarlierEntries, readEntries } from '../orders'
+import type { PrintService } from '../paper'
 import { isHere, waitingListAt } from '../selling'
 
-export type Needs = { orders: Orders; paper: Paper }
-export type Parts = Terminal & Needs
+export type CollectionServices = { orders: Orders; paper: PrintService }
+export type CollectionDependencies = Terminal & CollectionServices
 
 /** Changes whenever an envelope's tickets must be printed anew. */
-export function ticketsHash({ replica }: Parts, order: Order): string {
+export function ticketsHash({ replica }: CollectionDependencies, order: Order): string {
   const said = keptLines(withEventsNow(replica.state, order)).map(line => [
     claimKey(line),
     line.issue,
@@ -34,10 +34,10 @@ export function ticketsHash({ replica }: Parts, order: Order): string {
 
 /** Each party with its row of the list. */
 export async function statusesOf(
-  parts: Parts,
-  parties: readonly Party[],
-): Promise<(Party & { row: PickUp })[]> {
-  const keyOf = ({ order }: Party) => keyspace.envelope.key(order.orderId)
+  parts: CollectionDependencies,
+  parties: readonly EventParty[],
+): Promise<(EventParty & { row: Collection })[]> {
+  const keyOf = ({ order }: EventParty) => keyspace.envelope.key(order.orderId)
   const stored = await readKeys(parts.connection, parties.map(keyOf))
   const standings = []
   for (const party of parties) {
@@ -52,10 +52,10 @@ export async function statusesOf(
 
 /** The state follows from the order as it is now, so no refund, exchange or move has to write the envelope. */
 export async function stateOf(
-  parts: Parts,
+  parts: CollectionDependencies,
   order: Order,
-  envelope: Envelope | undefined,
-): Promise<PickUp['state']> {
+  envelope: CollectionEnvelope | undefined,
+): Promise<Collection['state']> {
   if (!hasValidTickets(order))
     return order.status === 'reserved' && !order.invoice && depositedMinor(order) === 0
       ? 'reserved'
@@ -69,7 +69,7 @@ export async function stateOf(
   return envelope.printed === ticketsHash(parts, order) ? 'printed' : 'outdated'
 }
 
-async function wasLeft(parts: Parts, order: Order, envelope: Envelope | undefined): Promise<boolean> {
+async function wasLeft(parts: CollectionDependencies, order: Order, envelope: CollectionEnvelope | undefined): Promise<boolean> {
   if (envelope?.printed !== undefined || envelope?.leftAt || order.isForCollection) return true
   return (
     isPaidUnattended(parts.replica.state, order) &&
@@ -82,7 +82,7 @@ const wasScanned = (entries: readonly Entered[]): boolean =>
   entries.some(({ passages }) => passages.some(({ how }) => how === 'scan' || how === 'program'))
 
 /** Whether an order's people need no tickets any more: a door has scanned one of them, or let all in by name. */
-async function hasCome(parts: Parts, order: Order): Promise<boolean> {
+async function hasCome(parts: CollectionDependencies, order: Order): Promise<boolean> {
   const entries = await readEntries(parts, order)
   return wasScanned(entries) || (entries.length > 0 && entries.length >= keptLines(order).length)
 }
@@ -94,7 +94,7 @@ const wasReprinted = (order: Order, since = ''): boolean =>
   (order.steps ?? []).some(({ action, at }) => isAction(action, 'reprint') && at > since)
 
 /** An email from before the payment had only the reservation. */
-async function wasMailed({ connection }: Parts, { orderId, settledAt = '' }: Order): Promise<boolean> {
+async function wasMailed({ connection }: CollectionDependencies, { orderId, settledAt = '' }: Order): Promise<boolean> {
   return (await allUnder(connection, keyspace.mail.prefix(orderId))).some(kv => {
     const mail = keyspace.mail.decode(kv.value)
     return (
@@ -107,16 +107,16 @@ async function wasMailed({ connection }: Parts, { orderId, settledAt = '' }: Ord
 }
 
 function rowOf(
-  { replica, clock }: Parts,
-  { order, lines, name, phone }: Party,
-  envelope: Envelope | undefined,
-  state: PickUp['state'],
-): PickUp {
+  { replica, clock }: CollectionDependencies,
+  { order, lines, name, phone }: EventParty,
+  envelope: CollectionEnvelope | undefined,
+  state: Collection['state'],
+): Collection {
   const { orderId, number, note, guestOf, currency, reservedUntil } = order
   const entries = state === 'reserved' && lines[0] ? waitingListAt(replica.state, lines[0].eventId) : []
   const entry = entries.find(entry => entry.orderId === orderId)
   const event = replica.state.inventories.get(entry?.eventId ?? '')?.event?.value
-  const told = (deed: Envelope['called']) =>
+  const told = (deed: CollectionEnvelope['called']) =>
     deed && { at: deed.at, byName: replica.state.staff.get(deed.by)?.name ?? deed.by }
   return {
     orderId,
@@ -143,5 +143,5 @@ function rowOf(
 }
 
 /** Somebody who is paying at the window, or has bought there without a name, is never on the list. */
-export const mayBeListed = ({ order, lines, name }: Party): boolean =>
+export const mayBeListed = ({ order, lines, name }: EventParty): boolean =>
   lines.length > 0 && (name !== undefined || order.status === 'reserved' || order.isForCollection === true)

@@ -17,15 +17,15 @@ interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {
   blocks: Service<'blocks', 'block' | 'unblock'>
 }
 
-type Slot = { areaId: string; slot: number }
+type AllottedSlot = { areaId: string; slot: number }
 
 /** The places of a ticket type that are in the quota, and the ordinary ones that are free, by area and number. */
 function placesOf(
   state: ReplicaState,
   inventory: EventInventory,
   type: TicketType,
-): { quota: Slot[]; free: Slot[] } {
-  const [quota, free]: [Slot[], Slot[]] = [[], []]
+): { quota: AllottedSlot[]; free: AllottedSlot[] } {
+  const [quota, free]: [AllottedSlot[], AllottedSlot[]] = [[], []]
   for (const [areaId, kept] of inventory.areas)
     for (let slot = 0; slot < (kept.area?.value.capacity ?? 0); slot++) {
       const place = placeAt(state, inventory, { areaId, slot })

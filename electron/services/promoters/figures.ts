@@ -1,6 +1,6 @@
 import { dayNumber, dayText } from '#shared/base/business-day'
 import type { Event } from '#shared/events/event'
-import type { OwnEvent, Sales } from '#shared/promoters/contract'
+import type { OwnEvent, PromoterSales } from '#shared/promoters/contract'
 import type { ReportPage } from '#shared/reports/contract'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { eventRow } from '../../data/replica'
@@ -26,7 +26,7 @@ export async function withSales(
   day: string,
 ): Promise<OwnEvent[]> {
   const periods = [allDays, ...[day, dayText(dayNumber(day) - 1)].map(one => ({ from: one, until: one }))]
-  const byCurrency = new Map<string, Map<unknown, Sales>[]>()
+  const byCurrency = new Map<string, Map<unknown, PromoterSales>[]>()
   for (const currency of new Set(events.map(event => event.currency))) {
     const questions = periods.map(period => ({
       names: ['with-comps' as const],
@@ -44,10 +44,10 @@ export async function withSales(
   })
 }
 
-const none: Sales = { tickets: 0, comps: 0, keptMinor: 0 }
+const none: PromoterSales = { tickets: 0, comps: 0, keptMinor: 0 }
 
 const salesByEvent = (page: ReportPage) =>
-  new Map<unknown, Sales>(
+  new Map<unknown, PromoterSales>(
     recordsOf(page, 'with-comps').map(({ eventId, tickets, comps, net }) => [
       eventId,
       { tickets: Number(tickets), comps: Number(comps), keptMinor: Number(net) },

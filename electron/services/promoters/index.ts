@@ -3,24 +3,24 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Customers } from '../customers'
 import type { Settlements } from '../drawers'
-import type { Mail } from '../mail'
-import type { Selling, Unattended } from '../selling'
+import type { MailService } from '../mail'
+import type { SellingService, Unattended } from '../selling'
 import { createAllotting } from './allotting'
 import { createAppointing } from './appointing'
 import { createOwnEvents } from './own-events'
 import { keepPromoterPages } from './pages'
 
-type Needs = {
+type PromoterDependencies = {
   customers: Customers
-  selling: Selling
+  selling: SellingService
   unattended(): Promise<Unattended>
   warehouse: Warehouse
   settlements: Settlements
-  mail: Mail
+  mail: MailService
 }
 
 export const promotersCapability = capability({
-  start(terminal: Terminal & Needs) {
+  start(terminal: Terminal & PromoterDependencies) {
     const promoterPages = keepPromoterPages(terminal)
     terminal.mail.addWriter(promoterPages.writer)
     return {

@@ -1,9 +1,9 @@
 import { dayNumber, dayText } from '#shared/base/business-day'
 import { catalogues } from '#shared/languages/all'
-import type { OwnEvent, Sales } from '#shared/promoters/contract'
-import type { Letter, Reader } from '../mail'
+import type { OwnEvent, PromoterSales } from '#shared/promoters/contract'
+import type { EmailContent, MailRecipient } from '../mail'
 
-interface Page {
+interface PromoterEmailData {
   presenter: string
   /** The business day that stands beside the day before it. */
   day: string
@@ -14,7 +14,7 @@ interface Page {
 const dayForm = { weekday: 'short', day: 'numeric', month: 'short' } as const
 
 /** A promoter's page: a small table for each event. */
-export function letterOf(page: Page, { language, timeZone }: Reader): Letter {
+export function letterOf(page: PromoterEmailData, { language, timeZone }: MailRecipient): EmailContent {
   const { presenter, day, events, isAfterPerformance } = page
   const { promoterText: text, booksText, format } = catalogues[language]
   const { headings } = booksText
@@ -24,7 +24,7 @@ export function letterOf(page: Page, { language, timeZone }: Reader): Letter {
   const titleOf = ({ name, start }: OwnEvent) =>
     `${name}, ${format.date(start, timeZone, { ...dayForm, hour: '2-digit', minute: '2-digit' })}`
   const tableOf = (event: OwnEvent) => {
-    const row = (title: string, figure: (sales: Sales) => string) => [
+    const row = (title: string, figure: (sales: PromoterSales) => string) => [
       title,
       ...[event.total, event.onDay, event.dayBefore].map(figure),
     ]

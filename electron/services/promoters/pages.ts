@@ -4,7 +4,7 @@ import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { dayAt } from '../../terminal/venue-day'
-import { mailKind, type Writer } from '../mail'
+import { mailKind, type MailTemplate } from '../mail'
 import { getsSalesMail, stoppable } from '../notifications'
 import { copyIsCurrent } from '../reports'
 import { type FiguresOptions, withSales } from './figures'
@@ -17,7 +17,7 @@ const promoterPage = mailKind('organiser-page', z.object({ day: z.iso.date(), ev
 /** Queues the promoters' emails. Every till does, and the outbox takes each message once. */
 export interface PromoterPages extends BackgroundJob {
   /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
-  writer: Writer
+  writer: MailTemplate
 }
 
 export function keepPromoterPages(

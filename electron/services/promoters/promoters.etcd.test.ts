@@ -35,7 +35,7 @@ const to = { name: 'Northlight Ltd', street: '1 Quay', postalCode: '1000', city:
 const offer = { areaId: 'floor', ticketType: 'front', priceType: 'adult', priceMinor: 20_00, to }
 const sale = (eventId: string, ...slots: number[]) => ({ ...offer, orderId: newId(), eventId, slots })
 
-type Call = (input: unknown) => Promise<unknown>
+type ProcedureCall = (input: unknown) => Promise<unknown>
 
 let soldAtMs: number
 let till: TestApp
@@ -158,7 +158,7 @@ it('refuses a promoter every procedure but those of their session, and every eve
     for (const [name, procedure] of Object.entries(routes)) {
       // roles.etcd.test.ts lists what needs no sign-in.
       if ((procedure['~orpc'].meta as ProcedureMeta).needs === 'anyone' || name === 'signOut') continue
-      const client = promoter[domain as keyof TerminalClient] as unknown as Record<string, Call>
+      const client = promoter[domain as keyof TerminalClient] as unknown as Record<string, ProcedureCall>
       if ((await codeOf(client[name]?.({ eventId: 'other' }) ?? Promise.reject())) !== 'FORBIDDEN')
         open.push(`${domain}.${name}`)
     }

@@ -2,10 +2,10 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../cluster/etcd/model'
 import type { Warehouse } from '../../data/warehouse'
 
-type Copy = Pick<Warehouse, 'state' | 'changed'>
+type WarehouseProgress = Pick<Warehouse, 'state' | 'changed'>
 
 /** Opens the reporting copy, and resolves when it has `revision`. @throws Refusal `REPORTS_NOT_READY` if it fails */
-export async function copyReached(warehouse: Copy, revision: number, signal?: AbortSignal): Promise<void> {
+export async function copyReached(warehouse: WarehouseProgress, revision: number, signal?: AbortSignal): Promise<void> {
   for (;;) {
     signal?.throwIfAborted()
     const copy = warehouse.state()
@@ -18,7 +18,7 @@ export async function copyReached(warehouse: Copy, revision: number, signal?: Ab
 
 /** Resolves when the copy has all that was sold up to now. In a quiet venue that takes up to ten seconds. */
 export async function copyIsCurrent(
-  { connection, warehouse }: { connection: Pick<Connection, 'range'>; warehouse: Copy },
+  { connection, warehouse }: { connection: Pick<Connection, 'range'>; warehouse: WarehouseProgress },
   signal?: AbortSignal,
 ): Promise<void> {
   const { revision } = await connection.range('', '\0', { limit: 1 })

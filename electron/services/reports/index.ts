@@ -4,9 +4,9 @@ import { keptIn } from '../../cluster/data-folder'
 import { createWarehouse } from '../../data/warehouse'
 import { capability, type Terminal } from '../../terminal/capability'
 import { createSettlements, type Drawers } from '../drawers'
-import type { Events } from '../events'
+import type { EventService } from '../events'
 import { letterheadOf } from '../paper'
-import type { Settings } from '../settings'
+import type { SettingsService } from '../settings'
 import type { Pins } from '../users'
 import { createAccounts } from './accounts'
 import { requireNotInBooks } from './in-the-books'
@@ -17,17 +17,17 @@ import { createTargets } from './targets'
 
 export { copyIsCurrent, copyReached } from './copy-reached'
 
-type Needs = {
-  settings: Settings
+type ReportDependencies = {
+  settings: SettingsService
   welcome(): Welcome
   pins: Pins
   drawers: Drawers
-  events: Events
+  events: EventService
 }
 
 /** The reporting copy works in a process of its own, so that the counter does not wait for it. */
 export const reportsCapability = capability({
-  start(terminal: Terminal & Needs) {
+  start(terminal: Terminal & ReportDependencies) {
     const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: venue, log } = terminal
     const warehouse = running.add(
       createWarehouse(() => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }), log),

@@ -16,7 +16,7 @@ import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { copyIsCurrent, copyReached } from './copy-reached'
 
-type Options = Uses<'connection' | 'replica' | 'auditLog' | 'clock'> & { warehouse: Warehouse }
+type MonthCloseDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock'> & { warehouse: Warehouse }
 
 const kind = keyspace.closedMonth
 const allMonths = { key: kind.prefix(), rangeEnd: prefixEnd(kind.prefix()) }
@@ -28,7 +28,7 @@ const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', giftsOwed,
   .join(' UNION ')
 
 /** Closes months by storing their lines. Selling goes on meanwhile: whatever the lines lack becomes a correction. */
-export const createMonths = (options: Options): Service<'reports', 'closeMonth'> => ({
+export const createMonths = (options: MonthCloseDependencies): Service<'reports', 'closeMonth'> => ({
   async closeMonth(by, { month }) {
     const { connection, replica, clock } = options
     const { momentOf } = await venueDays(connection)
@@ -40,7 +40,7 @@ export const createMonths = (options: Options): Service<'reports', 'closeMonth'>
 })
 
 /** Closes each open month that has lines, the oldest first, and `last`. @returns false if another till closed one meanwhile */
-async function closeUntil(options: Options, by: Actor, last: string): Promise<boolean> {
+async function closeUntil(options: MonthCloseDependencies, by: Actor, last: string): Promise<boolean> {
   const { books, closedUntil, revision } = await readBooks(options, last)
   const months = new Set([...books.flatMap(({ rows }) => rows.map(([day]) => monthOf(String(day)))), last])
   let known = revision
@@ -72,7 +72,7 @@ async function closeUntil(options: Options, by: Actor, last: string): Promise<bo
   return true
 }
 
-async function readBooks(options: Options, last: string) {
+async function readBooks(options: MonthCloseDependencies, last: string) {
   const { warehouse } = options
   await copyIsCurrent(options)
   const filter = { from: '1970-01-01', until: lastDayOf(last) }

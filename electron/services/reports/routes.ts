@@ -5,16 +5,16 @@ import { readTypedPath } from '../../platform/os/typed-path'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Settlements } from '../drawers'
-import { onceSwitchedOn, type Settings } from '../settings'
+import { onceSwitchedOn, type SettingsService } from '../settings'
 import type { Summaries } from './summaries'
 
-interface Parts {
+interface ReportRouteDependencies {
   warehouse: Warehouse
   accounts: Service<'reports', 'accounts' | 'setAccounts'>
   months: Service<'reports', 'closeMonth'>
   settlements: Settlements
   summaries: Summaries
-  settings: Settings
+  settings: SettingsService
   targets: Service<'reports', 'targets' | 'setTargets'>
 }
 
@@ -26,7 +26,7 @@ export const reportRoutes = ({
   summaries,
   settings,
   targets,
-}: Parts): Routes<'reports' | 'summaries'> => ({
+}: ReportRouteDependencies): Routes<'reports' | 'summaries'> => ({
   reports: {
     ...warehouse,
     ...accounts,

@@ -8,13 +8,13 @@ import type { Warehouse } from '../../data/warehouse'
 import { writeSummary } from '../../data/warehouse/summary'
 import { problemOf } from '../../data/warehouse/summary/write-new'
 import { quietLog } from '../../tools/testing/log'
-import { keepSummaries, type Summaries, type Written } from './summaries'
+import { keepSummaries, type Summaries, type WrittenSummary } from './summaries'
 
 let home: string
 let folder: string
 let now: number
 let elapsedMs: number
-let written: Written | undefined
+let written: WrittenSummary | undefined
 let summaries: Summaries
 
 /** A venue in Dublin whose day begins at four. On 16 December it sold in two currencies, else in one. */
@@ -35,7 +35,7 @@ const read: Warehouse['read'] = async questions =>
     }
   })
 
-const write = async (next: Written) => {
+const write = async (next: WrittenSummary) => {
   written = next
 }
 const start = (into: string | undefined) => {

@@ -4,20 +4,20 @@ import { languageFor } from '#shared/base/venue-languages'
 import type { SummariesState, SummaryProblem } from '#shared/reports/summaries-contract'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import type { Connection } from '../../cluster/etcd/model'
-import { type Told, toldState } from '../../data/replica'
+import { type ObservableState, toldState } from '../../data/replica'
 import type { Warehouse } from '../../data/warehouse'
-import type { Kept } from '../../terminal/kept'
+import type { PersistedValue } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { copyIsCurrent } from './copy-reached'
 
 /** The last summary that was written: of which day, in days since 1970-01-01, and where. */
-export interface Written {
+export interface WrittenSummary {
   folder: string
   day: number
 }
 
 /** Writes a workbook of each business day that is over into this till's folder, if it has one. */
-export interface Summaries extends Told<SummariesState>, BackgroundJob {
+export interface Summaries extends ObservableState<SummariesState>, BackgroundJob {
   /** Sets the folder for summaries; undefined turns them off. */
   writeTo(folder: string | undefined): void
 }
@@ -30,7 +30,7 @@ const settledMs = 5 * 60_000
 interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
   folder: string | undefined
   venue(): Pick<Welcome, 'timeZone' | 'businessDayStartsAt' | 'languages'>
-  written: Kept<Written>
+  written: PersistedValue<WrittenSummary>
   connection: Pick<Connection, 'range'>
   warehouse: Pick<Warehouse, 'writeSummary' | 'state' | 'changed'>
 }
@@ -39,7 +39,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
   const { venue, written, warehouse, terminalId, clock, log } = options
   let { folder } = options
   const { set: setState, ...told } = toldState<SummariesState>(folder === undefined ? {} : { folder })
-  let last: Written | undefined
+  let last: WrittenSummary | undefined
   let notBefore = 0
 
   /** @returns why it was not written */

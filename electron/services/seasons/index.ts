@@ -1,13 +1,13 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
-import type { Selling } from '../selling'
-import { onceSwitchedOn, type Settings } from '../settings'
+import type { SellingService } from '../selling'
+import { onceSwitchedOn, type SettingsService } from '../settings'
 import { createPackages } from './packages'
 import { createRenewal, endRenewals } from './renewal'
 import { createSale } from './sale'
 
 export const seasonsCapability = capability({
-  start: (terminal: Terminal & { selling: Selling; settings: Settings }) => ({
+  start: (terminal: Terminal & { selling: SellingService; settings: SettingsService }) => ({
     seasons: { ...createPackages(terminal), ...createSale(terminal), ...createRenewal(terminal) },
     renewalEnds: endRenewals(terminal),
   }),

@@ -22,7 +22,7 @@ export interface NightSeat extends Pick<Seat, 'slot' | 'x' | 'y' | 'kind'> {
 }
 
 /** One date of a package, as this terminal knows it now. */
-export interface Night {
+export interface SeasonNight {
   event: Event
   /** By rank. */
   types: TicketType[]
@@ -36,7 +36,7 @@ export interface Night {
 
 const indexed = new WeakMap<Section, Map<string, NightSeat>>()
 
-function seatsOf({ section, areaId, area }: Night['parts'][number]): Map<string, NightSeat> {
+function seatsOf({ section, areaId, area }: SeasonNight['parts'][number]): Map<string, NightSeat> {
   const known = indexed.get(section)
   if (known) return known
   const seats = new Map<string, NightSeat>()
@@ -54,7 +54,7 @@ function seatsOf({ section, areaId, area }: Night['parts'][number]): Map<string,
 }
 
 /** @throws Refusal `NOT_FOUND` */
-export function nightOf(state: ReplicaState, eventId: string): Night {
+export function nightOf(state: ReplicaState, eventId: string): SeasonNight {
   const inventory = found(state.inventories.get(eventId), 'event', eventId)
   const event = found(inventory.event?.value, 'event', eventId)
   const types = [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
@@ -84,7 +84,7 @@ export function nightsOf(
   pack: Package,
   eventIds: readonly string[],
   nowMs: number,
-): [Night, ...Night[]] {
+): [SeasonNight, ...SeasonNight[]] {
   const chosen = [...new Set(eventIds)].filter(eventId => pack.eventIds.includes(eventId))
   const [first, ...later] = chosen
     .map(eventId => nightOf(state, eventId))
@@ -104,7 +104,7 @@ export function nightsOf(
   return [first, ...later]
 }
 
-export const typeNamed = ({ types }: Night, zone: string): TicketType | undefined =>
+export const typeNamed = ({ types }: SeasonNight, zone: string): TicketType | undefined =>
   types.find(({ name }) => isSameName(name, zone))
 
 /** The single price that a date's share goes by: that of the same price type, or else the full one. */

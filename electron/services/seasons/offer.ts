@@ -4,13 +4,13 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import type { Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { outcomeOf } from '../orders'
-import type { Parts } from './parts'
+import type { SeasonDependencies } from './parts'
 
 /** One of last season's tickets, with its order. */
 type Last = { order: Order; usual: TicketLine }
 
 /** What an owner has been offered. */
-export interface Offer {
+export interface RenewalOffer {
   /** The id of her next renewal. It is the same at every till, so that she gets only one. */
   orderId: string
   /** A ticket whose offer was `made` is reserved, paid or given up. One that `missed` the deadline can get another. */
@@ -25,7 +25,7 @@ const mayHaveLostSeats = ({ steps = [] }: Order) =>
   steps.some(({ action }) => isAction(action, 'reservation-changed') || isAction(action, 'reservation-split'))
 
 /** The renewals under one name, the earliest first, and the id of the next. A try that was given up uses its id up. */
-async function renewalsOf({ connection }: Parts, { packageId }: Package, key: string) {
+async function renewalsOf({ connection }: SeasonDependencies, { packageId }: Package, key: string) {
   const made: Order[] = []
   for (let n = 0; ; n++) {
     const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
@@ -41,10 +41,10 @@ const renewableSince = ({ invoice, payments, startedAt }: Order) =>
 
 /** A customer who was merged since has her renewal under her old name, so last season's buyers count too. */
 export async function offerTo(
-  parts: Parts,
+  parts: SeasonDependencies,
   pack: Package,
   { key, held }: { key: string; held: readonly Last[] },
-): Promise<Offer> {
+): Promise<RenewalOffer> {
   const own = await renewalsOf(parts, pack, key)
   const made = new Map([[key, own.made]])
   for (const { buyer = key } of held.map(({ order }) => order))

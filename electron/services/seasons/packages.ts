@@ -10,12 +10,12 @@ import type { ReplicaState } from '../../data/replica'
 import { settingOf } from '../../data/replica'
 import { editRecord } from '../../terminal/edit-record'
 import { nightOf, singlePrice, typeNamed } from './nights'
-import { type Parts, packageOf, packagesIn } from './parts'
+import { type SeasonDependencies, packageOf, packagesIn } from './parts'
 import { ownersOf, subscribersOf } from './subscribers'
 
 /** The venue's packages. */
 export function createPackages(
-  parts: Parts,
+  parts: SeasonDependencies,
 ): Service<'seasons', 'list' | 'zones' | 'set' | 'remove' | 'subscribers'> {
   const { replica } = parts
   const recordOf = (packageId: string) => ({ kind: keyspace.package, key: keyspace.package.key(packageId) })

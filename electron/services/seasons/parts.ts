@@ -3,10 +3,10 @@ import { keyspace } from '../../data/keyspace'
 import { keptOf, type ReplicaState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 
-export interface Parts extends Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'> {
-  selling: Selling
+export interface SeasonDependencies extends Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'> {
+  selling: SellingService
 }
 
 export const packagesIn = (state: ReplicaState): Package[] => [...keptOf(state, keyspace.package).values()]

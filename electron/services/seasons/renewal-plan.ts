@@ -5,30 +5,30 @@ import type { NotRenewed, Renewed } from '#shared/seasons/contract'
 import { type Package, packageLimits } from '#shared/seasons/package'
 import { settingOf } from '../../data/replica'
 import { venueClockMs } from '../../terminal/venue-clock'
-import { type Night, nightsOf, typeNamed } from './nights'
-import { type Offer, offerTo } from './offer'
-import { type Parts, packageOf } from './parts'
+import { type SeasonNight, nightsOf, typeNamed } from './nights'
+import { type RenewalOffer, offerTo } from './offer'
+import { type SeasonDependencies, packageOf } from './parts'
 import { fewestNights, freeNights } from './seating'
-import { asRenewed, type Held, type Owner, ownersOf, renewableOf, seatsOf } from './subscribers'
-import { oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
+import { asRenewed, type HeldSeasonTicket, type SeasonTicketOwner, ownersOf, renewableOf, seatsOf } from './subscribers'
+import { oddNightsOf, type SeasonAttendee, type SeasonTicket, ticketsFor } from './tickets'
 
 /** Whom a renewal concerns. Making it writes nothing. */
-export interface Plan {
+export interface RenewalPlan {
   pack: Package
   /** Those who have the new package already, paid or not. */
-  served: Owner[]
+  served: SeasonTicketOwner[]
   /** Last season's owners, with the season tickets that are still to be renewed. */
-  waiting: Owner[]
+  waiting: SeasonTicketOwner[]
   /** The names of their seats. Nobody gets one of them for an odd night. */
   spared: ReadonlySet<string>
   /** What the manager is told. It grows as the owners are served. */
   outcome: Renewed
 }
 
-export const nowMs = ({ replica, clock }: Parts) => venueClockMs(replica.state.presences, clock.now())
+export const nowMs = ({ replica, clock }: SeasonDependencies) => venueClockMs(replica.state.presences, clock.now())
 
 /** @throws Refusal `SEASON_REFUSED` unless the package has fixed dates and follows another */
-export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
+export async function planOf(parts: SeasonDependencies, packageId: string): Promise<RenewalPlan> {
   const pack = packageOf(parts.replica.state, packageId)
   if (!pack.follows || pack.choose) throw new Refusal('SEASON_REFUSED', { reason: 'no-renewal' })
   const [last, served] = await Promise.all([
@@ -40,11 +40,11 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
   const lacking = await Promise.all(
     before.map(async owner => {
       const has = heldBy.get(owner.key) ?? []
-      const isRenewed = ({ usual }: Held) =>
+      const isRenewed = ({ usual }: HeldSeasonTicket) =>
         has.some(own => own.usual.season?.renews === usual.season?.holderId)
       const [first, ...more] = renewableOf(owner).filter(ticket => !isRenewed(ticket))
       if (!first || has.some(({ usual }) => !usual.season?.isRenewal)) return []
-      const rest: Owner = { ...owner, held: [first, ...more] }
+      const rest: SeasonTicketOwner = { ...owner, held: [first, ...more] }
       if (has.length === 0) return rest
       // Whoever has paid for some seats may have missed the deadline for the others, or have got them since.
       const offer = await offerTo(parts, pack, owner)
@@ -63,14 +63,14 @@ export async function planOf(parts: Parts, packageId: string): Promise<Plan> {
 }
 
 /** Whoever has bought by herself gets no reservation. If that was fewer than she had, somebody should ask her. */
-function boughtFewer(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
+function boughtFewer(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]): NotRenewed | [] {
   const [had, has] = [renewableOf(owner), now.find(({ key }) => key === owner.key)?.held]
   if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []
   return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
 }
 
 /** Nobody has paid for these yet, so they give no right to the seats. */
-function onlyReserved(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
+function onlyReserved(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]): NotRenewed | [] {
   const isRenewable = new Set(renewableOf(owner))
   const held = owner.held.filter(ticket => !isRenewable.has(ticket))
   if (!held[0] || now.some(({ key, held: has }) => key === owner.key && has.length >= owner.held.length))
@@ -79,7 +79,7 @@ function onlyReserved(owner: Owner, now: readonly Owner[]): NotRenewed | [] {
 }
 
 /** What the renewal would do now. Its names lead to last season's orders. */
-export async function foresee(parts: Parts, packageId: string): Promise<Renewed> {
+export async function foresee(parts: SeasonDependencies, packageId: string): Promise<Renewed> {
   const plan = await planOf(parts, packageId)
   const nights = nightsNow(parts, plan.pack)
   const hasMail = settingOf(parts.replica.state, 'mail') !== undefined
@@ -101,17 +101,17 @@ export async function foresee(parts: Parts, packageId: string): Promise<Renewed>
 }
 
 /** Last season's tickets whose seats the owner has not given up. */
-export const stillWanted = (owner: Owner, offer: Offer) =>
+export const stillWanted = (owner: SeasonTicketOwner, offer: RenewalOffer) =>
   renewableOf(owner).filter(held => offer.of(held) !== 'made')
 
-export function noteHeld({ outcome }: Plan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
+export function noteHeld({ outcome }: RenewalPlan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
   outcome.owners++
   outcome.held += tickets.length
   if (tickets.some(ticket => oddNightsOf(ticket).length > 0)) outcome.moved.push(owner)
 }
 
 /** Names the seats that could not be renewed even by themselves, or else all. */
-export function noteRefused(parts: Parts, plan: Plan, owner: Owner, why: NotRenewed['why']): void {
+export function noteRefused(parts: SeasonDependencies, plan: RenewalPlan, owner: SeasonTicketOwner, why: NotRenewed['why']): void {
   const all = renewableOf(owner)
   const faulty = all.filter(held => tryOut(plan, nightsNow(parts, plan.pack), [held]) === why)
   const seats = seatsOf(faulty.length > 0 ? faulty : all)
@@ -119,20 +119,20 @@ export function noteRefused(parts: Parts, plan: Plan, owner: Owner, why: NotRene
   plan.outcome.notRenewed.push({ name: owner.name, orderId, seats, others: all.length - seats.length, why })
 }
 
-type Nights = [Night, ...Night[]]
+type RenewalNights = [SeasonNight, ...SeasonNight[]]
 
-export const nightsNow = (parts: Parts, pack: Package): Nights =>
+export const nightsNow = (parts: SeasonDependencies, pack: Package): RenewalNights =>
   nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
 
 /** The people of these season tickets, in groups that one step can hold. @throws Refusal `SEASON_REFUSED` */
-export function partiesOf(nights: Nights, held: readonly { usual: TicketLine }[]): Person[][] {
+export function partiesOf(nights: RenewalNights, held: readonly { usual: TicketLine }[]): SeasonAttendee[][] {
   const people = held.map(({ usual }) => personOf(nights, usual))
   const most = Math.floor(packageLimits.places / nights.length)
   return people.flatMap((_, from) => (from % most === 0 ? [people.slice(from, from + most)] : []))
 }
 
 /** The new season tickets for these, or why there are none. */
-function tryOut({ pack, spared }: Plan, nights: Nights, held: readonly { usual: TicketLine }[]) {
+function tryOut({ pack, spared }: RenewalPlan, nights: RenewalNights, held: readonly { usual: TicketLine }[]) {
   try {
     return partiesOf(nights, held).flatMap(people => ticketsFor(pack, nights, people, spared))
   } catch (error) {
@@ -142,7 +142,7 @@ function tryOut({ pack, spared }: Plan, nights: Nights, held: readonly { usual: 
 }
 
 /** @throws Refusal `SEASON_REFUSED` if the seat is missing, or taken on most dates */
-function personOf(nights: Nights, usual: TicketLine): Person {
+function personOf(nights: RenewalNights, usual: TicketLine): SeasonAttendee {
   const [first] = nights
   const { priceType = usual.priceType, holderId: renews, card } = usual.season ?? {}
   const person = { priceType, renews, wasCard: card !== undefined }

@@ -14,20 +14,20 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { sendOrders } from '../mail'
 import type { Approved } from '../selling'
 import { offerTo } from './offer'
-import { type Parts, packagesIn } from './parts'
+import { type SeasonDependencies, packagesIn } from './parts'
 import {
   foresee,
   nightsNow,
   noteHeld,
   noteRefused,
   nowMs,
-  type Plan,
+  type RenewalPlan,
   partiesOf,
   planOf,
   reasonOf,
   stillWanted,
 } from './renewal-plan'
-import type { Held, Owner } from './subscribers'
+import type { HeldSeasonTicket, SeasonTicketOwner } from './subscribers'
 import { asHold, type SeasonTicket, ticketsFor } from './tickets'
 
 /* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
@@ -40,12 +40,12 @@ const atOnce = 3
 /** Two owners may want the same seat for an odd night. */
 const tries = 4
 
-interface Renewal extends Plan {
+interface Renewal extends RenewalPlan {
   by: Approved
   until: string
 }
 
-export function createRenewal(parts: Parts): Service<'seasons', 'renew' | 'foresee', Approved> {
+export function createRenewal(parts: SeasonDependencies): Service<'seasons', 'renew' | 'foresee', Approved> {
   return {
     foresee: ({ packageId }) => foresee(parts, packageId),
     async renew(by, { packageId, until }) {
@@ -87,7 +87,7 @@ async function sideBySide<Item>(
   )
 }
 
-const openRenewalsOf = (owners: readonly Owner[]): Order[] =>
+const openRenewalsOf = (owners: readonly SeasonTicketOwner[]): Order[] =>
   [
     ...new Set(
       owners.flatMap(({ held }) =>
@@ -98,7 +98,7 @@ const openRenewalsOf = (owners: readonly Owner[]): Order[] =>
 
 /** Gives the deadline to the open renewals that end before it, or after the first date's `start`. @returns how many those are */
 async function extendOpen(
-  { selling }: Parts,
+  { selling }: SeasonDependencies,
   { by, until }: Renewal,
   orders: readonly Order[],
   start: string,
@@ -119,7 +119,7 @@ async function extendOpen(
 }
 
 const noteDeadline = (
-  parts: Parts,
+  parts: SeasonDependencies,
   by: Approved,
   { packageId, name }: Package,
   { until, start }: { until: string; start: string },
@@ -141,9 +141,9 @@ const noteDeadline = (
   )
 
 async function renewFor(
-  parts: Parts,
+  parts: SeasonDependencies,
   renewal: Renewal,
-  owner: Owner,
+  owner: SeasonTicketOwner,
 ): Promise<{ order: Order; tickets: SeasonTicket[] } | NotRenewed['why']> {
   const { selling, replica } = parts
   const { by, pack, until } = renewal
@@ -180,9 +180,9 @@ async function renewFor(
 
 /** Holds an owner's seats, in as many steps as they need. @throws Refusal `SEASON_REFUSED` if one is not hers to have */
 async function holdFor(
-  parts: Parts,
+  parts: SeasonDependencies,
   { by, pack, spared }: Renewal,
-  held: readonly Held[],
+  held: readonly HeldSeasonTicket[],
   ids: { basketId: string; orderId: string },
 ) {
   const nights = nightsNow(parts, pack)
@@ -196,7 +196,7 @@ async function holdFor(
 }
 
 /** @returns a function that says whether an order's email is on its way */
-async function writeTo(parts: Parts, by: Approved, orders: readonly Order[]) {
+async function writeTo(parts: SeasonDependencies, by: Approved, orders: readonly Order[]) {
   if (!settingOf(parts.replica.state, 'mail')) return () => false
   const letters = orders.map(order => ({ order, mailId: v5(`${order.orderId} renewal`, v5.URL) }))
   const unwritten = await sendOrders(parts, by, letters)
@@ -204,7 +204,7 @@ async function writeTo(parts: Parts, by: Approved, orders: readonly Order[]) {
 }
 
 /** Puts on sale what nobody has renewed. Other overdue reservations stay until a till needs their places. */
-export function endRenewals(parts: Parts): BackgroundJob {
+export function endRenewals(parts: SeasonDependencies): BackgroundJob {
   const { replica, selling, terminalId } = parts
   async function work() {
     if (!packagesIn(replica.state).some(({ renewsUntil }) => renewsUntil)) return

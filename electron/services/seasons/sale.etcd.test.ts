@@ -7,7 +7,7 @@ import { checkFigures } from '../../checks/report-check'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { readNow } from '../../data/warehouse/read-now'
-import { type Foyer, refusalOf, startFoyer } from '../../tools/testing/foyer'
+import { type TestFoyer, refusalOf, startFoyer } from '../../tools/testing/foyer'
 import { stepOn } from '../../tools/testing/goods-venue'
 import { openHall } from '../../tools/testing/hall'
 import { quietLog } from '../../tools/testing/log'
@@ -18,7 +18,7 @@ import { cash, newSale } from '../../tools/testing/terminal'
 const dates = datesOf('spring')
 const [first = '', second = '', third = ''] = dates
 
-let foyer: Foyer
+let foyer: TestFoyer
 beforeEach(async () => {
   foyer = await startFoyer(async keys => {
     await openDates(keys, dates)

@@ -5,16 +5,16 @@ import type { SeasonRequest } from '#shared/seasons/contract'
 import { venueClockMs } from '../../terminal/venue-clock'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
-import { type Parts, packageOf } from './parts'
+import { type SeasonDependencies, packageOf } from './parts'
 import { mapOf, ownSeats } from './seating'
-import { asHold, type Person, proposalOf, ticketsFor } from './tickets'
+import { asHold, type SeasonAttendee, proposalOf, ticketsFor } from './tickets'
 
 /** Selling a package at the counter. From its basket on, it is a sale like any other. */
 export function createSale({
   replica,
   clock,
   selling,
-}: Parts): Service<'seasons', 'map' | 'propose' | 'hold', Approved> {
+}: SeasonDependencies): Service<'seasons', 'map' | 'propose' | 'hold', Approved> {
   function onSale({ packageId, eventIds }: Pick<SeasonRequest, 'packageId' | 'eventIds'>) {
     const pack = packageOf(replica.state, packageId)
     if (!pack.isOnSale) throw new Refusal('SEASON_REFUSED', { reason: 'closed' })
@@ -31,7 +31,7 @@ export function createSale({
     const isStanding = !at && zone !== undefined && typeNamed(first, zone)?.sells.by === 'area'
     const seats = isStanding ? [] : ownSeats(pack, nights, request)
     const people = priceTypes.map(
-      (priceType, n): Person => (seats[n] ? { priceType, own: seats[n] } : { priceType, zone: zone ?? '' }),
+      (priceType, n): SeasonAttendee => (seats[n] ? { priceType, own: seats[n] } : { priceType, zone: zone ?? '' }),
     )
     return { pack, tickets: ticketsFor(pack, nights, people) }
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Night, NightSeat } from './nights'
+import type { SeasonNight, NightSeat } from './nights'
 import { seatsOn } from './seating'
 
 /** Rows A and B are the dear zone, C and D the cheap one. */
@@ -20,7 +20,7 @@ function seatsFor(usual: string, taken: string): string {
     seats: () => rows.flat(),
     isFree: ({ name }: NightSeat) => !taken.includes(name),
     typeOf: ({ zoneId }: NightSeat) => ({ name: zoneId }),
-  } as Night
+  } as SeasonNight
   const party = usual.split(' ').flatMap(name => seat(name) ?? [])
   return seatsOn(night, party, ({ zoneId }) => zoneId)
     .map(({ name }) => name)

@@ -3,11 +3,11 @@ import { isSameName } from '#shared/events/venue-lists'
 import { type SeasonRequest, seatStates } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { bestGroups } from '#shared/selling/best-available'
-import type { Night, NightSeat } from './nights'
+import type { SeasonNight, NightSeat } from './nights'
 
 /* Chooses the seats of a package. Nothing here is certain: the hold's transaction decides. */
 
-type Nights = readonly [Night, ...Night[]]
+type SeasonNights = readonly [SeasonNight, ...SeasonNight[]]
 
 /** A seat in the same row is nearer than one as far away in another. */
 const rowWeight = 1.5
@@ -15,19 +15,19 @@ const rowWeight = 1.5
 export const priceIn = ({ prices }: Package, zone: string | undefined, priceType?: string) =>
   prices.find(price => isSameName(price.zone, zone ?? '') && price.priceType === (priceType ?? price.priceType))
 
-const isFreeOn = (night: Night, { name }: NightSeat) => {
+const isFreeOn = (night: SeasonNight, { name }: NightSeat) => {
   const seat = night.seat(name)
   return seat !== undefined && night.isFree(seat)
 }
 
-export const freeNights = (nights: Nights, seat: NightSeat): number =>
+export const freeNights = (nights: SeasonNights, seat: NightSeat): number =>
   nights.filter(night => isFreeOn(night, seat)).length
 
 /** A seat that is free on fewer dates is nobody's own. */
-export const fewestNights = (nights: Nights): number => Math.ceil(nights.length / 2)
+export const fewestNights = (nights: SeasonNights): number => Math.ceil(nights.length / 2)
 
 /** For each area of the first date, one of `seatStates` by slot. */
-export function mapOf(pack: Package, nights: Nights): Record<string, string> {
+export function mapOf(pack: Package, nights: SeasonNights): Record<string, string> {
   const [first] = nights
   const areas = new Map(
     first.parts.map(({ areaId, area }) => [areaId, Array<string>(area.capacity).fill(seatStates.none)]),
@@ -62,7 +62,7 @@ function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) =>
  */
 export function ownSeats(
   pack: Package,
-  nights: Nights,
+  nights: SeasonNights,
   { priceTypes, zone, at }: SeasonRequest,
 ): NightSeat[] {
   const [first] = nights
@@ -123,7 +123,7 @@ export const noPrice = (name: string) => new Refusal('SEASON_REFUSED', { reason:
  * @throws Refusal `SEASON_REFUSED` if the date is sold out
  */
 export function seatsOn(
-  night: Night,
+  night: SeasonNight,
   usualSeats: readonly NightSeat[],
   zoneOf: (own: NightSeat) => string,
   spared: ReadonlySet<string> = new Set(),

@@ -12,46 +12,46 @@ import { buyerNamed } from '../customers'
 import { hasBounced } from '../mail'
 import { orderIdsOf, readOrders } from '../orders'
 import { offerTo } from './offer'
-import { type Parts, packagesIn } from './parts'
+import { type SeasonDependencies, packagesIn } from './parts'
 
 /** One person's season ticket in an order. `usual` is a ticket for her own seat. */
-export interface Held {
+export interface HeldSeasonTicket {
   order: Order
   lines: TicketLine[]
   usual: TicketLine
 }
 
 /** Whose season tickets these are: a customer's as the venue knows her today, or those of a name. */
-export interface Owner {
+export interface SeasonTicketOwner {
   key: string
   name: string | undefined
   username: string | undefined
   email: string | undefined
   phone: string | undefined
-  held: [Held, ...Held[]]
+  held: [HeldSeasonTicket, ...HeldSeasonTicket[]]
 }
 
 /** The orders that have a place on one of a package's dates. */
-async function ordersAt({ connection }: Parts, { eventIds }: Package): Promise<Order[]> {
+async function ordersAt({ connection }: SeasonDependencies, { eventIds }: Package): Promise<Order[]> {
   const ids = await Promise.all(eventIds.map(eventId => orderIdsOf(connection, eventId)))
   const records = await readOrders(connection, [...new Set(ids.flatMap(id => [...id]))])
   return records.flatMap(record => record?.order ?? [])
 }
 
 /** The owners of a package's season tickets, paid or not. */
-export const ownersOf = async (parts: Parts, pack: Package): Promise<Owner[]> =>
+export const ownersOf = async (parts: SeasonDependencies, pack: Package): Promise<SeasonTicketOwner[]> =>
   ownersIn(parts, pack, await ordersAt(parts, pack))
 
 async function ownersIn(
-  { connection }: Parts,
+  { connection }: SeasonDependencies,
   { packageId }: Package,
   orders: readonly Order[],
-): Promise<Owner[]> {
+): Promise<SeasonTicketOwner[]> {
   const subscribed = orders.filter(({ lines }) => lines.some(({ season }) => season?.packageId === packageId))
   const buyers = await Promise.all(
     subscribed.map(({ buyer }) => (buyer ? buyerNamed(connection, buyer) : undefined)),
   )
-  const owners = new Map<string, Owner>()
+  const owners = new Map<string, SeasonTicketOwner>()
   for (const [n, order] of subscribed.entries()) {
     const {
       username,
@@ -74,34 +74,34 @@ async function ownersIn(
  * Last season's owners, with each renewed season ticket under whoever has its renewal. So the two seasons fit each other
  * also after an erasure, or after a merge was undone.
  */
-export function asRenewed(before: readonly Owner[], now: readonly Owner[]): Owner[] {
+export function asRenewed(before: readonly SeasonTicketOwner[], now: readonly SeasonTicketOwner[]): SeasonTicketOwner[] {
   const renewing = new Map(now.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.renews, owner])))
-  const owners = new Map<string, Owner>()
+  const owners = new Map<string, SeasonTicketOwner>()
   for (const first of before)
     for (const held of first.held) {
       const owner = renewing.get(held.usual.season?.holderId ?? '') ?? first
       owners.set(owner.key, { ...owner, held: [held, ...(owners.get(owner.key)?.held ?? [])] })
     }
-  return [...owners.values()].map(owner => ({ ...owner, held: owner.held.toReversed() as Owner['held'] }))
+  return [...owners.values()].map(owner => ({ ...owner, held: owner.held.toReversed() as SeasonTicketOwner['held'] }))
 }
 
-const paidOf = (owner: Owner | undefined): Held[] =>
+const paidOf = (owner: SeasonTicketOwner | undefined): HeldSeasonTicket[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order)) ?? []
 
 /** The season tickets that give a right to a renewal: paid, paid in part, or on an invoice. */
-export const renewableOf = (owner: Owner | undefined): Held[] =>
+export const renewableOf = (owner: SeasonTicketOwner | undefined): HeldSeasonTicket[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order) || order.invoice || depositedMinor(order) > 0) ??
   []
 
 const seatText = ({ areaName, placeLabel }: TicketLine) => [...new Set([areaName, placeLabel])].join(', ')
 
-export const seatsOf = (held: readonly Held[]): string[] => held.map(({ usual }) => seatText(usual))
+export const seatsOf = (held: readonly HeldSeasonTicket[]): string[] => held.map(({ usual }) => seatText(usual))
 
-const packageBefore = ({ replica }: Parts, pack: Package | undefined) =>
+const packageBefore = ({ replica }: SeasonDependencies, pack: Package | undefined) =>
   packagesIn(replica.state).find(({ packageId }) => packageId === pack?.follows)
 
 /** A package's subscribers, and its figures beside those of the season before. */
-export async function subscribersOf(parts: Parts, pack: Package) {
+export async function subscribersOf(parts: SeasonDependencies, pack: Package) {
   const last = packageBefore(parts, pack)
   const orders = await ordersAt(parts, pack)
   const [now, before = [], earlier = []] = await Promise.all([
@@ -138,7 +138,7 @@ export async function subscribersOf(parts: Parts, pack: Package) {
 function singlesOf(
   orders: readonly Order[],
   username: string | undefined,
-  held: readonly Held[],
+  held: readonly HeldSeasonTicket[],
 ): TicketLine[] {
   const who = ({ buyer, customerName }: Order) => buyer ?? (customerName && folded(customerName))
   const names = new Set([username, ...held.map(({ order }) => who(order))].filter(Boolean))
@@ -150,10 +150,10 @@ function singlesOf(
 /** A date that was given back or exchanged is not among them, nor one for which the subscriber has single tickets. */
 function datesLacking(
   { choose, eventIds }: Package,
-  held: readonly Held[],
+  held: readonly HeldSeasonTicket[],
   singles: () => TicketLine[],
 ): string[] {
-  const everHad = ({ order: { lines, exchanges = [], cancelled = [] }, usual }: Held) =>
+  const everHad = ({ order: { lines, exchanges = [], cancelled = [] }, usual }: HeldSeasonTicket) =>
     seasonTicketOf(
       [...lines, ...exchanges.flatMap(exchange => exchange.from), ...cancelled.flatMap(cancellation => cancellation.lines)],
       usual,
@@ -166,10 +166,10 @@ function datesLacking(
 }
 
 /** `held` has one for each of its seats. */
-type Row = Subscriber & { key: string; held: Held[] }
+type SubscriberRow = Subscriber & { key: string; held: HeldSeasonTicket[] }
 
 /** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
-function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
+function compared(now: readonly SeasonTicketOwner[], last: readonly SeasonTicketOwner[]): SubscriberRow[] {
   const before = asRenewed(last, now)
   const lastOwner = new Map(
     last.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.holderId, owner])),
@@ -179,7 +179,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
     ({ key, name, username, email, phone }) => {
       const [paid, had] = [paidOf(today?.get(key)), renewableOf(then?.get(key))]
       const all = today?.get(key)?.held ?? []
-      const goesOn = ({ usual: old }: Held) =>
+      const goesOn = ({ usual: old }: HeldSeasonTicket) =>
         all.some(
           ({ usual }) => usual.season?.renews === old.season?.holderId || seatName(usual) === seatName(old),
         )
@@ -198,7 +198,7 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
             }))
           : { state, held },
       )
-      return groups.flatMap(({ state, held: [first, ...more] }): Row | [] => {
+      return groups.flatMap(({ state, held: [first, ...more] }): SubscriberRow | [] => {
         if (!first) return []
         const held = [first, ...more].sort((a, b) =>
           seatName(a.usual).localeCompare(seatName(b.usual), 'en', { numeric: true }),
@@ -237,10 +237,10 @@ function compared(now: readonly Owner[], last: readonly Owner[]): Row[] {
   )
 }
 
-function figuresOf(subscribers: readonly Subscriber[], owners: readonly Owner[]): SeasonFigures {
+function figuresOf(subscribers: readonly Subscriber[], owners: readonly SeasonTicketOwner[]): SeasonFigures {
   const count = (state: Subscriber['state']) =>
     sum(subscribers.map(subscriber => (subscriber.state === state ? subscriber.seats.length : 0)))
-  const worthOf = (held: readonly Held[]) =>
+  const worthOf = (held: readonly HeldSeasonTicket[]) =>
     sum(
       held.flatMap(({ order, lines }) => {
         const paid = paidPricesMinor(order)

@@ -8,8 +8,8 @@ import { seatName } from '#shared/seasons/card'
 import type { SeasonProposal } from '#shared/seasons/contract'
 import { type Package, type PackagePrice, packageLimits } from '#shared/seasons/package'
 import { sharesOf } from '#shared/seasons/shares'
-import type { Wanted } from '#shared/selling/contract'
-import { type Night, type NightSeat, singlePrice, typeNamed } from './nights'
+import type { PlaceSelection } from '#shared/selling/contract'
+import { type SeasonNight, type NightSeat, singlePrice, typeNamed } from './nights'
 import { noPrice, priceIn, seatsOn } from './seating'
 
 /** One person's season ticket, before it is held. A standing place has no seat. */
@@ -20,11 +20,11 @@ export interface SeasonTicket {
   renews?: string | undefined
   /** Last season's was a card. */
   wasCard?: boolean | undefined
-  dates: { night: Night; seat: NightSeat | undefined; type: TicketType; single: Price }[]
+  dates: { night: SeasonNight; seat: NightSeat | undefined; type: TicketType; single: Price }[]
 }
 
 /** Who wants the package: with a seat of the first date's plan, or standing in a zone. */
-export type Person = { priceType: string; renews?: string | undefined; wasCard?: boolean } & (
+export type SeasonAttendee = { priceType: string; renews?: string | undefined; wasCard?: boolean } & (
   | { own: NightSeat }
   | { own?: undefined; zone: string }
 )
@@ -32,8 +32,8 @@ export type Person = { priceType: string; renews?: string | undefined; wasCard?:
 /** The season tickets of a party. @throws Refusal `SEASON_REFUSED`, `LIMIT_EXCEEDED` */
 export function ticketsFor(
   pack: Package,
-  nights: readonly [Night, ...Night[]],
-  people: readonly Person[],
+  nights: readonly [SeasonNight, ...SeasonNight[]],
+  people: readonly SeasonAttendee[],
   spared?: ReadonlySet<string>,
 ): SeasonTicket[] {
   if (people.length * nights.length > packageLimits.places)
@@ -87,7 +87,7 @@ export function asHold(
   const byDate = <Item>(rows: readonly (readonly Item[])[]) =>
     (rows[0] ?? []).flatMap((_, at) => rows.flatMap(row => row[at] ?? []))
   const wanted = byDate(tickets.map(({ dates }) => dates)).map(
-    ({ night: { event }, seat, type, single }): Wanted => {
+    ({ night: { event }, seat, type, single }): PlaceSelection => {
       const kind = { eventId: event.eventId, ticketType: type.type, priceType: single.priceType }
       return seat
         ? { pick: 'slot', ...kind, areaId: seat.areaId, slot: seat.slot }

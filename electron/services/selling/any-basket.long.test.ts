@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { ClusterFailure, type Connection, type Op } from '../../cluster/etcd/model'
 import { put, shapeOf } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -108,7 +108,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
   const oneOf = <T>(all: readonly T[]) => all[Math.floor(random() * all.length)] as T
   const sold: Order[] = []
 
-  const best = (count: number, eventId = evening): Wanted => ({
+  const best = (count: number, eventId = evening): PlaceSelection => ({
     pick: 'best',
     eventId,
     count,
@@ -116,7 +116,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
     priceType: 'adult',
   })
   /** Places of many kinds, together as many as one step takes. */
-  const many = (kinds: number): Wanted[] => {
+  const many = (kinds: number): PlaceSelection[] => {
     const each = Math.max(1, Math.floor(100 / kinds))
     const isFull = random() < 0.6
     return stalls.slice(0, kinds).map(ticketType => ({

@@ -4,17 +4,17 @@ import { capability, type Terminal } from '../../terminal/capability'
 import { afterErasures } from '../customers'
 import type { Drawers } from '../drawers'
 import type { Orders } from '../orders'
-import { holdLimits, type Settings } from '../settings'
+import { holdLimits, type SettingsService } from '../settings'
 import { journalName } from './journal'
 import { keepLostSales } from './journal/lost-sales'
 import { sellingRoutes } from './routes'
-import { createSelling, type Selling } from './service'
+import { createSelling, type SellingService } from './service'
 import { keepTime } from './time/expiry'
 
 export { giftsSpent } from './changes/gifts'
 export { placeOf } from './changes/refunds'
 export { merged, opsOf } from './changes/step-plan'
-export type { Tender } from './changes/tenders'
+export type { CollectionTender } from './changes/tenders'
 export type { DoneStep } from './done-step'
 export { doneIn, journalName } from './journal'
 export { numbersIn } from './journal/journal-memory'
@@ -25,13 +25,13 @@ export { seatedParts } from './places/best'
 export { choose } from './places/choose'
 export { joinShift, posted, takenAt } from './posting'
 export { actionOf, type Making, numbered, saleDetail } from './sales/order-transactions'
-export type { Selling } from './service'
+export type { SellingService } from './service'
 export type { Approved, OnHostedDone, Unattended } from './unattended'
 export { dueAt, typesFor } from './waiting/due'
 export { bypassAt, isHere, waitingListAt } from './waiting/line'
 
-type Needs = {
-  settings: Settings
+type SellingDependencies = {
+  settings: SettingsService
   orders: Orders
   drawers: Drawers
   /** How long a basket holds its places, if not as the venue has set it. */
@@ -40,7 +40,7 @@ type Needs = {
 
 export const sellingCapability = capability({
   alsoIn: ['training', 'hosted'],
-  async start(terminal: Terminal & Needs) {
+  async start(terminal: Terminal & SellingDependencies) {
     const selling = await createSelling({
       ...terminal,
       dataDir: terminal.ownDir,
@@ -56,14 +56,14 @@ export const sellingCapability = capability({
 /** One terminal of a process frees what has expired. */
 export const expiryCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & { selling: Selling }) => ({ expiry: keepTime(terminal) }),
+  start: (terminal: Terminal & { selling: SellingService }) => ({ expiry: keepTime(terminal) }),
   backgroundJobs: ({ expiry }) => [expiry],
 })
 
 /** A training's cluster is never restored, so it loses no sales. */
 export const lostSalesCapability = capability({
   alsoIn: ['hosted'],
-  start: (_: Terminal & { selling: Selling }) => ({}),
+  start: (_: Terminal & { selling: SellingService }) => ({}),
   backgroundJobs: terminal => [
     keepLostSales({
       ...terminal,

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { HallPlan, PlanSeat } from '#shared/halls/plan'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put } from '../../cluster/etcd/txn'
 import { claimKey } from '../../data/keyspace'
@@ -27,12 +27,12 @@ beforeEach(async () => {
 const ticket = { eventId, ticketType: 'seats', priceType: 'adult' }
 const seats = (...slots: number[]) =>
   slots.map(slot => ({ pick: 'slot' as const, ...ticket, areaId: 's1', slot }))
-const best = (count: number, accessible?: number): Wanted[] => [
+const best = (count: number, accessible?: number): PlaceSelection[] => [
   { pick: 'best', ...ticket, count, ...(accessible && { accessible }) },
 ]
-const hold = (wanted: Wanted[], at = till, sale = newSale()) =>
+const hold = (wanted: PlaceSelection[], at = till, sale = newSale()) =>
   at.selling.hold(at.seller, { ...sale, wanted })
-const sell = (wanted: Wanted[], at = till) =>
+const sell = (wanted: PlaceSelection[], at = till) =>
   at.selling.sellAtOnce(at.seller, { orderId: newId(), wanted, expectedMinor: 20_00, payments: cash(20_00) })
 const step = (first: number, last = first) => ({
   operationId: newId(),

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { turnoverMinor } from '#shared/drawers/figures'
 import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
-import type { Figures, Posting } from '#shared/drawers/posting'
+import type { PostingFigures, Posting } from '#shared/drawers/posting'
 import { isSameShift, lastStint, markOf, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Payment } from '#shared/orders/order'
@@ -157,5 +157,5 @@ export const takenAt = (
   at,
 })
 
-const isEmpty = ({ money, tickets, goods, reprints }: Figures) =>
+const isEmpty = ({ money, tickets, goods, reprints }: PostingFigures) =>
   money.length + tickets.length + goods.length + reprints === 0

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TicketLine } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { checkFigures } from '../../checks/report-check'
 import { put } from '../../cluster/etcd/txn'
@@ -33,7 +33,7 @@ beforeEach(async () => {
   )
 })
 
-const best = (count: number, priceType: string): Wanted => ({
+const best = (count: number, priceType: string): PlaceSelection => ({
   pick: 'best',
   eventId,
   ticketType: 'seats',
@@ -48,7 +48,7 @@ const pit = (count: number, priceType: string) => ({
   count,
 })
 const pricesOf = ({ lines }: { lines: readonly TicketLine[] }) => lines.map(line => line.priceMinor)
-const atOnce = (wanted: Wanted[], expectedMinor: number) =>
+const atOnce = (wanted: PlaceSelection[], expectedMinor: number) =>
   till.selling.sellAtOnce(till.seller, {
     orderId: newId(),
     wanted,
@@ -153,7 +153,7 @@ it('agrees with the report check on a party with a comp, a voucher, a fee, and o
 
 it('exchanges no ticket for a part of a party’s price, but lets a member change seats for the same share', async () => {
   const { selling, seller } = till
-  async function exchangeOne(sold: Wanted, totalMinor: number) {
+  async function exchangeOne(sold: PlaceSelection, totalMinor: number) {
     const { order } = await atOnce([sold], totalMinor)
     const basket = newSale()
     await selling.hold(seller, { ...basket, wanted: [best(1, 'family')] })

@@ -7,17 +7,17 @@ import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
 import { asFirstPaid, type Orders, readOrder } from '../orders'
-import { onceSwitchedOn, type Settings } from '../settings'
-import type { Selling } from './service'
+import { onceSwitchedOn, type SettingsService } from '../settings'
+import type { SellingService } from './service'
 
-type Parts = Uses<'connection' | 'replica' | 'terminalId'> & {
-  selling: Selling
+type SellingRouteDependencies = Uses<'connection' | 'replica' | 'terminalId'> & {
+  selling: SellingService
   orders: Orders
-  settings: Settings
+  settings: SettingsService
 }
 
 /** These feeds never resume: a page that comes back starts from a snapshot, since past countdowns are of no use. */
-export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
+export function sellingRoutes(parts: SellingRouteDependencies): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
   const { selling, orders, settings, connection } = parts
   const { baskets, blocks, view } = selling
   return {
@@ -104,7 +104,7 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
 /** A sale or a basket with goods first raises a venue that may rise by itself. */
 const withGoods =
   <By extends Actor, Sale extends { goods?: readonly { kind: string }[] | undefined }, Sold>(
-    settings: Settings,
+    settings: SettingsService,
     sell: (by: By, sale: Sale) => Promise<Sold>,
   ) =>
   async (by: By, sale: Sale) => {
@@ -116,7 +116,7 @@ const withGoods =
 /** An older till would take a refund that was donated for money that has left. */
 const withDonation =
   <By extends Actor, Step extends { to?: { method: string } | undefined }, Done>(
-    settings: Settings,
+    settings: SettingsService,
     act: (by: By, step: Step) => Promise<Done>,
   ) =>
   (by: By, step: Step) =>
@@ -125,7 +125,7 @@ const withDonation =
 /** An older till would not know that such a sale's tickets are still to be handed out. */
 const withCollector =
   <By extends Actor, Sale extends { collector?: unknown; isForCollection?: unknown }, Sold>(
-    settings: Settings,
+    settings: SettingsService,
     sell: (by: By, sale: Sale) => Promise<Sold>,
   ) =>
   (by: By, sale: Sale) =>
@@ -134,7 +134,7 @@ const withCollector =
 /** Where the till does not drive its card terminal, money for a card is due until the cashier has keyed it in. */
 const givingBack =
   <By extends Actor, Step extends { orderId: string; to?: { method: string } | undefined }, Done>(
-    { settings, connection, replica, terminalId }: Parts,
+    { settings, connection, replica, terminalId }: SellingRouteDependencies,
     act: (by: By & { refundsByHand: boolean }, step: Step) => Promise<Done>,
   ) =>
   async (by: By, step: Step) => {

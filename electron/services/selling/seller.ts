@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type Given, type StepName, takesApproval } from '#shared/users/approvals'
+import { type ApprovalFacts, type StepName, takesApproval } from '#shared/users/approvals'
 
 /** Who is selling. */
 export interface Seller {
@@ -24,7 +24,7 @@ export interface Approved extends Seller {
  * The approver for a step's audit record; empty if the step needs no approval.
  * @throws Refusal `APPROVAL_NEEDED`
  */
-export function approvalOf({ approvedBy }: Approved, step: StepName, given: Given): { approvedBy?: string } {
+export function approvalOf({ approvedBy }: Approved, step: StepName, given: ApprovalFacts): { approvedBy?: string } {
   if (!takesApproval(step, given)) return {}
   if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
   return { approvedBy }

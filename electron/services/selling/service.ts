@@ -6,7 +6,7 @@ import type { Released, SaleReceipt, Till } from '#shared/selling/contract'
 import { ClusterFailure } from '../../cluster/etcd/model'
 import { Feed } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
-import { type Baskets, createBaskets } from './baskets'
+import { type BasketService, createBaskets } from './baskets'
 import { createHoldLeases } from './baskets/hold-lease'
 import { createHolding, type HoldInput, type Holding } from './baskets/holding'
 import type { OpenBasket } from './baskets/open-basket'
@@ -22,16 +22,16 @@ import { forgetErased } from './journal/forgetting'
 import { findSalesAhead, unlessIllegible } from './journal/recovering'
 import { untoldIn } from './journal/untold'
 import type { PostingOptions } from './posting'
-import { createSales, type Sales } from './sales'
+import { createSales, type SalesService } from './sales'
 import { createOpenPayments } from './sales/open-payments'
 import type { Seller } from './seller'
 import { createOverdue, type Overdue, placesAt } from './time/overdue'
-import { type Offer, reserveOffer } from './waiting/reserve'
+import { type WaitingListOffer, reserveOffer } from './waiting/reserve'
 
 export type { Seller } from './seller'
 
 /** Everything a terminal does to sell. Refusals and cluster failures are thrown; the router puts them into words. */
-export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderChanges {
+export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesService, OrderChanges {
   /** Takes places into a basket. Releases overdue reservations if needed, and reports each to `onReleased`. */
   hold(
     seller: Seller,
@@ -43,11 +43,11 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   prepare(input: { orderId: string }): void
   overduePlaces: Service<'selling'>['overdue']
   /** Reserves free places for somebody on a waiting list. No listener of `onDone` hears of it. */
-  reserveOffer(offer: Offer): ReturnType<typeof reserveOffer>
+  reserveOffer(offer: WaitingListOffer): ReturnType<typeof reserveOffer>
   readonly overdue: Pick<Overdue, 'list' | 'noShows' | 'release'>
   readonly till: Feed<Till, Till>
   readonly blocks: Blocks & BlockBasket & UnblockIntoBasket
-  readonly baskets: Baskets
+  readonly baskets: BasketService
   view(basket: OpenBasket): Till['baskets'][number]
   /** An open basket of this terminal; undefined once it has ended. */
   basket(basketId: string): Till['baskets'][number] | undefined
@@ -78,7 +78,7 @@ export interface SellingOptions extends TerminalParts, PostingOptions {
 }
 
 /** Opens the terminal's journal and starts selling with it. */
-export async function createSelling(options: SellingOptions): Promise<Selling> {
+export async function createSelling(options: SellingOptions): Promise<SellingService> {
   const { dataDir, log } = options
   const random = options.random ?? (() => randomInt(2 ** 32) / 2 ** 32)
   const journal = await openJournal(join(dataDir, journalName), log)

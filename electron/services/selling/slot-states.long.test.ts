@@ -25,7 +25,7 @@ const price = hall.adultMinor
 const slots = [0, 1, 2, 3]
 
 /** What each slot has to be, by the table. */
-interface Model {
+interface SlotModel {
   conditions: SlotCondition[]
 }
 
@@ -49,10 +49,10 @@ const range = (slot: number) => ({
   ranges: [{ areaId, first: slot, last: slot }],
 })
 
-type Deed = (real: Real, slot: number, till: number) => Promise<unknown>
+type SlotAction = (real: Real, slot: number, till: number) => Promise<unknown>
 
 /** How each step is taken on one slot. Each uses new ids, so that it never counts as a retry. */
-const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>, Deed> = {
+const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>, SlotAction> = {
   async hold({ tills, last }, slot, till) {
     const ids = { basketId: newId(), orderId: newId() }
     const { selling, seller } = at(tills, till)
@@ -149,7 +149,7 @@ const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>
 }
 
 /** The device's answer for the card of a slot in condition `of`. In any other condition there is no card to name. */
-function lastWord(outcome: 'charged' | 'not-charged', of: SlotCondition): Deed {
+function lastWord(outcome: 'charged' | 'not-charged', of: SlotCondition): SlotAction {
   return (real, slot, till) =>
     onOrder(real, slot, till, async ({ selling, seller }, step) => {
       const kv = await real.keys.get(keyspace.order.key(step.orderId))
@@ -207,7 +207,7 @@ type Deedable = keyof typeof deeds
 const stepNames = Object.keys(deeds) as Deedable[]
 
 /** Tries `step` on a slot: taken where the table has it, and refused without a trace everywhere else. */
-async function attempt(step: Deedable, slot: number, till: number, model: Model, real: Real): Promise<void> {
+async function attempt(step: Deedable, slot: number, till: number, model: SlotModel, real: Real): Promise<void> {
   const { from, to } = slotSteps[step]
   const before = model.conditions[slot]
   const outcome = await deeds[step](real, slot, till).then(
@@ -226,26 +226,26 @@ async function attempt(step: Deedable, slot: number, till: number, model: Model,
 }
 
 /** Any step on any slot, whatever that is. */
-class Try implements fc.AsyncCommand<Model, Real> {
+class Try implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly step: Deedable,
     readonly slot: number,
     readonly till: number,
   ) {}
   check = () => true
-  run = (model: Model, real: Real) => attempt(this.step, this.slot, this.till, model, real)
+  run = (model: SlotModel, real: Real) => attempt(this.step, this.slot, this.till, model, real)
   toString = () => `try ${this.step} ${this.slot} at ${this.till}`
 }
 
 /** One of the steps that the table has for the slot as it is. */
-class Go implements fc.AsyncCommand<Model, Real> {
+class Go implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly choice: number,
     readonly slot: number,
     readonly till: number,
   ) {}
   check = () => true
-  run(model: Model, real: Real) {
+  run(model: SlotModel, real: Real) {
     const open = stepNames.filter(step => slotSteps[step].from === model.conditions[this.slot])
     return attempt(at(open, this.choice % open.length), this.slot, this.till, model, real)
   }
@@ -253,13 +253,13 @@ class Go implements fc.AsyncCommand<Model, Real> {
 }
 
 /** A sold seat for a held one. */
-class Exchange implements fc.AsyncCommand<Model, Real> {
+class Exchange implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly sold: number,
     readonly held: number,
   ) {}
-  check = ({ conditions: are }: Readonly<Model>) => are[this.sold] === 'sold' && are[this.held] === 'held'
-  async run(model: Model, real: Real) {
+  check = ({ conditions: are }: Readonly<SlotModel>) => are[this.sold] === 'sold' && are[this.held] === 'held'
+  async run(model: SlotModel, real: Real) {
     const { till, basketId } = at(real.last, this.held)
     const { orderId } = at(real.last, this.sold)
     const { selling, seller } = at(real.tills, till)
@@ -281,14 +281,14 @@ class Exchange implements fc.AsyncCommand<Model, Real> {
 }
 
 /** Two sold seats change their orders. */
-class Swap implements fc.AsyncCommand<Model, Real> {
+class Swap implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly one: number,
     readonly other: number,
   ) {}
-  check = ({ conditions: are }: Readonly<Model>) =>
+  check = ({ conditions: are }: Readonly<SlotModel>) =>
     this.one !== this.other && are[this.one] === 'sold' && are[this.other] === 'sold'
-  async run(model: Model, real: Real) {
+  async run(model: SlotModel, real: Real) {
     const [one, other] = [at(real.last, this.one), at(real.last, this.other)]
     if (one.orderId === other.orderId) return
     const { selling, seller } = at(real.tills, 0)
@@ -320,7 +320,7 @@ const commands = [
 ]
 
 /** Walks a fresh venue, both tills open, and audits it at the end. */
-async function walk(commands: Iterable<fc.AsyncCommand<Model, Real>>): Promise<void> {
+async function walk(commands: Iterable<fc.AsyncCommand<SlotModel, Real>>): Promise<void> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
   await openSmallVenue(keys)

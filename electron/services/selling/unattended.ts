@@ -1,5 +1,5 @@
 import type { TerminalParts } from '../../terminal/uses'
-import type { Selling } from './service'
+import type { SellingService } from './service'
 
 export type { Approved } from './seller'
 
@@ -8,8 +8,8 @@ export type { Approved } from './seller'
  * and its replica, but has its own id, ledger, journal and queue. So it is never in a cashier's way.
  */
 export interface Unattended extends TerminalParts {
-  selling: Selling
+  selling: SellingService
 }
 
 /** Subscribes to the sales and steps of the terminals that a till hosts. Its own `selling.onDone` does not hear of them. */
-export type OnHostedDone = Selling['onDone']
+export type OnHostedDone = SellingService['onDone']

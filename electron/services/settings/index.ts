@@ -10,7 +10,7 @@ export { freeToAll } from './free-to-all'
 export { holdLimits } from './hold-limits'
 export { bringingCharges } from './production-charges'
 export { onceSwitchedOn } from './raising'
-export type { Settings } from './service'
+export type { SettingsService } from './service'
 
 export const settingsCapability = capability({
   alsoIn: ['training', 'hosted'],

@@ -1,10 +1,10 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Actor } from '../../terminal/audit-log'
-import type { Settings } from './service'
+import type { SettingsService } from './service'
 
 /** Wraps a step that older tills would misread. The step then throws the Refusal `HOUSE_NOT_RAISED` while it must wait. */
 export const onceSwitchedOn =
-  <By extends Actor, Step, Done>(settings: Settings, act: (by: By, step: Step) => Promise<Done>) =>
+  <By extends Actor, Step, Done>(settings: SettingsService, act: (by: By, step: Step) => Promise<Done>) =>
   async (by: By, step: Step) => {
     if (!(await settings.raiseFor(by, 'changes'))) throw new Refusal('HOUSE_NOT_RAISED', {})
     return act(by, step)

@@ -22,7 +22,7 @@ import { holdLimits } from './hold-limits'
 import { setCharges } from './production-charges'
 
 /** The settings of the venue. Every till follows them, so a change holds at all of them at once. */
-export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
+export interface SettingsService extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
   /** Raises a venue that may rise by itself. @returns whether it is at that level now */
   raiseFor(by: Actor, formatVersion: keyof typeof formatVersions): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']
@@ -44,7 +44,7 @@ type StoredChoice = ReturnType<typeof config.venue.read>
 
 type SettingsOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId'>
 
-export function createSettings(options: SettingsOptions): Settings {
+export function createSettings(options: SettingsOptions): SettingsService {
   const { connection, replica, terminalId } = options
   const inForce = () => ({
     ...holdLimits(replica),

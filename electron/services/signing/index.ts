@@ -1,14 +1,14 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Drawers } from '../drawers'
-import type { Selling } from '../selling'
+import type { SellingService } from '../selling'
 import { createSigning } from './service'
 
-export type { Signing } from './service'
+export type { SigningService } from './service'
 
 export const signingCapability = capability({
   alsoIn: ['training', 'hosted'],
-  async start(terminal: Terminal & { selling: Selling; drawers: Drawers }) {
+  async start(terminal: Terminal & { selling: SellingService; drawers: Drawers }) {
     const { running, patience, selling, drawers } = terminal
     const signing = running.add(await patience.untilReached(() => createSigning(terminal)))
     selling.onDone(signing.wake)

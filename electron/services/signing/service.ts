@@ -8,7 +8,7 @@ import type { TerminalParts } from '../../terminal/uses'
 import { deviceOf, signTrail } from './sign-trail'
 
 /** Has this till's signing device sign each receipt and each Z report, and finds the signatures of every till. */
-export interface Signing extends Service<'signing'> {
+export interface SigningService extends Service<'signing'> {
   /** Signs what is new. Nobody waits for it. */
   wake(): void
   /**
@@ -21,17 +21,17 @@ export interface Signing extends Service<'signing'> {
    * Shares this till's device with the unattended terminal in its process, now and at each change. That terminal's
    * receipts then wait for their signatures too. @throws ClusterFailure
    */
-  shareWith(guest: Guest): Promise<void>
+  shareWith(guest: HostedSigner): Promise<void>
   close(): Promise<void>
 }
 
-interface Guest {
+interface HostedSigner {
   terminalId: string
-  signing: Signing
+  signing: SigningService
 }
 
 /** @throws ClusterFailure */
-export async function createSigning(options: TerminalParts): Promise<Signing> {
+export async function createSigning(options: TerminalParts): Promise<SigningService> {
   const { connection, terminalId, auditLog, log } = options
   const { signer, signature } = keyspace
   const key = signer.key(terminalId)
@@ -54,7 +54,7 @@ export async function createSigning(options: TerminalParts): Promise<Signing> {
   }
 
   const device = async () => ({ device: deviceOf(await read()) ?? null })
-  let guest: Guest | undefined
+  let guest: HostedSigner | undefined
 
   async function share() {
     if (!guest) return

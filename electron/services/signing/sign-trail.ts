@@ -7,7 +7,7 @@ import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import { signingDevices, type ToSign } from './devices'
 
-type Options = Uses<'connection' | 'terminalId' | 'clock' | 'log'>
+type TrailSigningDependencies = Uses<'connection' | 'terminalId' | 'clock' | 'log'>
 
 /** A receipt waits no longer for its signature. */
 const signWithinMs = 1_500
@@ -21,7 +21,7 @@ export const deviceOf = (signer: StoredSigner | undefined): SigningDeviceKind | 
  * never waits for the device, and what a crash left unsigned is signed at the next start.
  * @throws ClusterFailure
  */
-export async function signTrail(options: Options): Promise<void> {
+export async function signTrail(options: TrailSigningDependencies): Promise<void> {
   const { connection, terminalId, clock } = options
   const { audit, signer, signature } = keyspace
   const kv = await connection.get(signer.key(terminalId))
@@ -59,7 +59,7 @@ function paperOf(record: AuditRecord): { name: string; record: number; hash: str
   return z && hash ? { name: signedName('Z', z), record: record.n, hash } : undefined
 }
 
-function ask({ log }: Options, kind: SigningDeviceKind, what: ToSign): Promise<Signed | undefined> {
+function ask({ log }: TrailSigningDependencies, kind: SigningDeviceKind, what: ToSign): Promise<Signed | undefined> {
   return signingDevices[kind].sign(what, AbortSignal.timeout(signWithinMs)).catch((err: unknown) => {
     log.warn({ 'event.action': 'signing-failed', err }, 'the signing device did not sign')
     return undefined

@@ -4,7 +4,7 @@ import { accessBeforeRestore, lastTillFolder } from '../../cluster/data-folder'
 import { askInviter } from '../../cluster/etcd/gateway/inviter'
 import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
-import type { Invitations } from './invitations'
+import type { InvitationService } from './invitations'
 import { addressNear } from './invitations/own-addresses'
 
 /**
@@ -12,7 +12,7 @@ import { addressNear } from './invitations/own-addresses'
  * looks out for it, and gives it a code, with which it leaves its own data and joins.
  */
 export function callFormerInviter(
-  terminal: Terminal & { computer: Computer; invitations: Invitations },
+  terminal: Terminal & { computer: Computer; invitations: InvitationService },
 ): BackgroundJob {
   const { computer, invitations, ownDir, terminalId } = terminal
   return backgroundJob(terminal, {

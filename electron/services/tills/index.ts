@@ -9,7 +9,7 @@ import { createInvitations } from './invitations'
 import { createUpdates } from './updates'
 import { restartStops } from './updates/restart-stops'
 
-export type { Invitations } from './invitations'
+export type { InvitationService } from './invitations'
 export { addressNear, ownAddresses } from './invitations/own-addresses'
 
 /** `access/` also works while the cluster keeps the till out, so the application opens it before any capability. */

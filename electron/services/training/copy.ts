@@ -1,9 +1,9 @@
 import { type Event, isListed, whyNotOnSale } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
-import type { Offered } from '#shared/training/exercises'
+import type { TrainingEventFeatures } from '#shared/training/exercises'
 import { allUnder } from '../../cluster/etcd/all-under'
-import type { Entry } from '../../cluster/etcd/bulk'
-import { allKinds, type Claim, keyspace, releaseFormatVersion, type Traits } from '../../data/keyspace'
+import type { BulkEntry } from '../../cluster/etcd/bulk'
+import { allKinds, type Claim, keyspace, releaseFormatVersion, type AggregateTraits } from '../../data/keyspace'
 import { type AreaState, type EventInventory, type ReplicaState, stateOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
@@ -16,7 +16,7 @@ const performancesAtLeast = 6
 const dayMs = 86_400_000
 
 const { config, claim, terminal } = keyspace
-const copied = (how: Traits['training']) => allKinds.filter(({ traits }) => traits.training === how)
+const copied = (how: AggregateTraits['training']) => allKinds.filter(({ traits }) => traits.training === how)
 
 function typesOnSale({ event, ticketTypes }: EventInventory, nowMs: number) {
   const types = [...ticketTypes.values()].map(({ value }) => value)
@@ -45,7 +45,7 @@ export function performancesToCopy({ inventories }: ReplicaState, nowMs: number)
 export async function copyOfVenue(
   { connection, replica, clock, terminalId }: Uses<'connection' | 'replica' | 'clock' | 'terminalId'>,
   performances: readonly Event[],
-): Promise<Entry[]> {
+): Promise<BulkEntry[]> {
   const under = (prefix: string) => allUnder(connection, prefix)
   const ofEach = async (kind: { prefix(eventId: string): string }) =>
     (await Promise.all(performances.map(({ eventId }) => under(kind.prefix(eventId))))).flat()
@@ -92,7 +92,7 @@ function nameless(taken: Claim): string {
 }
 
 /** What the performances in a copy have to sell. */
-export function offeredIn(state: ReplicaState, nowMs: number): Offered {
+export function offeredIn(state: ReplicaState, nowMs: number): TrainingEventFeatures {
   const inventories = [...state.inventories.values()].filter(
     inventory => typesOnSale(inventory, nowMs).length > 0,
   )

@@ -1,19 +1,19 @@
 import type { Exercise } from '#shared/training/exercises'
-import { afterOrder, emptySheet, type Sheet, ticked } from '#shared/training/sheet'
-import { type Told, toldState } from '../../data/replica'
+import { afterOrder, emptySheet, type TrainingSheet, ticked } from '#shared/training/sheet'
+import { type ObservableState, toldState } from '../../data/replica'
 import type { DrawerDone } from '../drawers'
 import type { DoneStep } from '../selling'
 
-interface Done<Step> {
+interface StepEmitter<Step> {
   onDone(listener: (done: Step) => void): unknown
 }
 
 /** Judges whatever is done at a training's counter. @returns each trainee's sheet, by username */
 export function keepSheets(
   offered: readonly Exercise[],
-  { selling, drawers }: { selling: Done<DoneStep>; drawers: Done<DrawerDone> },
-): (username: string) => Told<Sheet> {
-  const sheets = new Map<string, ReturnType<typeof toldState<Sheet>>>()
+  { selling, drawers }: { selling: StepEmitter<DoneStep>; drawers: StepEmitter<DrawerDone> },
+): (username: string) => ObservableState<TrainingSheet> {
+  const sheets = new Map<string, ReturnType<typeof toldState<TrainingSheet>>>()
   const sheetOf = (username: string) => {
     const sheet = sheets.get(username) ?? toldState(emptySheet(offered))
     sheets.set(username, sheet)

@@ -5,15 +5,15 @@ import type { Clock } from '../../platform/clock'
 /** Long enough for a retry after a lost answer, too short to keep for the next customer. */
 const approvalTtlMs = 5 * 60_000
 
-interface Approver {
+interface ApprovingUser {
   username: string
   name: string
   /** The cashier herself, who works alone and has given this reason. */
   aloneBecause?: string
 }
 
-interface Given {
-  by: Approver
+interface GrantedApproval {
+  by: ApprovingUser
   to: StepName
   about: string
   until: number
@@ -27,16 +27,16 @@ export interface Approvals {
    * @param about the id of the order or basket that is approved
    * @returns the token that the page sends with its request
    */
-  grant(by: Approver, to: StepName, about: string): string
+  grant(by: ApprovingUser, to: StepName, about: string): string
   /** Who approved this step, if anybody. An approval covers the first step that uses it, and that step's retries. */
   whoApproved(
     approval: string,
     step: { for: StepName; about: string; operationId: string },
-  ): Approver | undefined
+  ): ApprovingUser | undefined
 }
 
 export function createApprovals(clock: Pick<Clock, 'monotonic'>): Approvals {
-  const given = new Map<string, Given>()
+  const given = new Map<string, GrantedApproval>()
   return {
     grant(by, to, about) {
       for (const [approval, { until }] of given) if (until < clock.monotonic()) given.delete(approval)

@@ -4,7 +4,7 @@ import type { Compare, Connection, KeyValue } from '../../cluster/etcd/model'
 import { unchanged } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd, type User } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
-import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
+import { type RecordChange, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /**
  * The compare that `by` is still an active admin. Every change of another user's rights includes it, and nobody can
@@ -43,7 +43,7 @@ export interface UserEdit {
   by: Actor
   /** The edit is carried out only while `by` is an admin. */
   asAdmin?: boolean
-  change(user: User): Change<User>
+  change(user: User): RecordChange<User>
 }
 
 /** Edits what is stored of a person. @throws Refusal `NOT_FOUND`, and as `whileAdmin` and `editRecord` do */

@@ -7,7 +7,7 @@ import { createUsers } from './service'
 export { createPasswordKeeper } from './password-keeper'
 export { hashPassword, hashQuickly, passwordFits } from './passwords'
 export type { Pins } from './pins'
-export type { Users } from './service'
+export type { UserService } from './service'
 export { createSignInPauses } from './sign-in-pauses'
 
 export const usersCapability = capability({

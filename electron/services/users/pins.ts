@@ -4,7 +4,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, type User } from '../../data/keyspace'
 import type { Actor, AuditLog } from '../../terminal/audit-log'
-import { type Change, editRecord, found } from '../../terminal/edit-record'
+import { type RecordChange, editRecord, found } from '../../terminal/edit-record'
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 
@@ -28,7 +28,7 @@ export interface Pins {
 }
 
 export function createPins(options: { connection: Connection; auditLog: AuditLog }): Pins {
-  const editOwner = (by: Actor, username: string, use: Use, change: (user: User) => Change<User>) =>
+  const editOwner = (by: Actor, username: string, use: Use, change: (user: User) => RecordChange<User>) =>
     editRecord(
       options,
       { kind: keyspace.user, key: keyspace.user.key(username), by, what: username },
@@ -40,7 +40,7 @@ export function createPins(options: { connection: Connection; auditLog: AuditLog
     )
 
   /** Counts a try before checking the PIN, so that at most five concurrent guesses from any tills are checked. */
-  const counted = (user: User, use: Use): Change<User> => {
+  const counted = (user: User, use: Use): RecordChange<User> => {
     if (!user.pinHash) throw new Refusal('PIN_NOT_SET', ownerOf(user, use))
     const wrong = user.wrongPins ?? 0
     if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', ownerOf(user, use))

@@ -5,11 +5,11 @@ import type { Uses } from '../../terminal/uses'
 import type { Approvals } from './approvals'
 import { withPins } from './approvers'
 import type { Pins } from './pins'
-import type { Users } from './service'
+import type { UserService } from './service'
 
-type Parts = Uses<'replica'> & { users: Users; pins: Pins; approvals: Approvals }
+type UserRouteDependencies = Uses<'replica'> & { users: UserService; pins: Pins; approvals: Approvals }
 
-export const userRoutes = ({ users, pins, approvals, replica }: Parts): Routes<'users' | 'approvals'> => ({
+export const userRoutes = ({ users, pins, approvals, replica }: UserRouteDependencies): Routes<'users' | 'approvals'> => ({
   users: {
     ...users,
     setPin(by, input) {

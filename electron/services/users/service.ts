@@ -12,7 +12,7 @@ import { editRecord } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { editUser, whileAdmin, whileNoStaff } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
-import { createSessions, type Sessions } from './sessions'
+import { createSessions, type UserSessions } from './sessions'
 import { createSignInPauses } from './sign-in-pauses'
 import { changeStaff } from './staff'
 
@@ -26,8 +26,8 @@ export interface NewUser {
 }
 
 /** The users who may use this terminal, and their sessions. */
-export interface Users
-  extends Pick<Sessions, 'whoIs' | 'standing' | 'outlive' | 'signOut'>,
+export interface UserService
+  extends Pick<UserSessions, 'whoIs' | 'standing' | 'outlive' | 'signOut'>,
     Service<'session', 'setLanguage', SessionUser>,
     Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
@@ -50,7 +50,7 @@ export interface Users
   setUp(user: Input<'session', 'setUp'>): Promise<{ token: string; user: SessionUser }>
 }
 
-export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>): Users {
+export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>): UserService {
   const { connection, replica, auditLog, clock } = options
   const sessions = createSessions(replica, async username => (await read(options, username))?.user)
   const pauses = createSignInPauses(clock)
@@ -67,7 +67,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' 
     return undefined
   }
 
-  const users: Users = {
+  const users: UserService = {
     whoIs: sessions.whoIs,
     standing: sessions.standing,
     outlive: sessions.outlive,

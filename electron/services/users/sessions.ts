@@ -2,21 +2,21 @@ import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { SessionEnd, SessionStatus, SessionUser } from '#shared/users/session-contract'
 import { passwordMark, presenterIn, type User } from '../../data/keyspace'
-import { type Replica, type Told, toldState } from '../../data/replica'
+import { type Replica, type ObservableState, toldState } from '../../data/replica'
 
 /** Who is signed in at this terminal. A session has its user's current role, and ends when the user loses access. */
-export interface Sessions {
+export interface UserSessions {
   /** @param revision the cluster revision at which `user` was read */
   open(user: User, revision: number): { token: string; user: SessionUser }
   whoIs(token: string): SessionUser | undefined
   /** The session's state, until it ends; undefined if there is no such session. */
-  standing(token: string): Told<SessionStatus> | undefined
+  standing(token: string): ObservableState<SessionStatus> | undefined
   /** Lets this session continue when its user's password changes to this hash. */
   outlive(token: string, passwordHash: string): void
   signOut(token: string): void
 }
 
-interface Session {
+interface UserSession {
   /** The replica's data about the user applies from this revision on. */
   since: number
   /** Marks of the passwords for which the session is valid. */
@@ -28,8 +28,8 @@ interface Session {
 export function createSessions(
   replica: Replica,
   read: (username: string) => Promise<User | undefined>,
-): Sessions {
-  const sessions = new Map<string, Session>()
+): UserSessions {
+  const sessions = new Map<string, UserSession>()
 
   const end = (token: string, why: SessionEnd) => {
     sessions.get(token)?.told.set({ is: 'over', why })
@@ -37,7 +37,7 @@ export function createSessions(
   }
 
   /** The replica has no customers. If the cluster does not answer, the next change looks again. */
-  const lookAtCustomer = (token: string, username: string, passwords: Session['passwords']) =>
+  const lookAtCustomer = (token: string, username: string, passwords: UserSession['passwords']) =>
     void read(username).then(
       now => {
         if (now?.state !== 'active' || now.mergedInto !== undefined) end(token, 'disabled')
@@ -46,7 +46,7 @@ export function createSessions(
       () => {},
     )
 
-  const lookAt = (token: string, { since, passwords, told }: Session) => {
+  const lookAt = (token: string, { since, passwords, told }: UserSession) => {
     const before = told.state()
     if (before.is === 'over' || replica.state.revision < since) return
     const { username, role, presenter } = before.user
@@ -77,7 +77,7 @@ export function createSessions(
       const presenter = presenterIn(stored)
       const token = randomBytes(24).toString('base64url')
       const user = { username, name, role, language, ...(presenter && { presenter }) }
-      const session: Session = {
+      const session: UserSession = {
         since: revision,
         passwords: new Set([passwordMark(passwordHash)]),
         told: toldState<SessionStatus>({ is: 'open', user }),

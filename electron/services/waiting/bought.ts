@@ -6,13 +6,13 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { WaitingListEntry } from '../../data/keyspace'
 import { type DoneStep, waitingListAt } from '../selling'
 import { editEntry } from './edit-list'
-import { countOf, endOffer, isLapsed, offerOf, type Parts, refused, waitingAgain } from './parts'
+import { countOf, endOffer, isLapsed, offerOf, type WaitingListDependencies, refused, waitingAgain } from './parts'
 
 /**
  * Somebody who buys the places that they wait for in another way, such as house seats, waits no longer, unless that sale is voided.
  * An offer that they have not accepted goes to the next in line.
  */
-export async function noteBought(parts: Parts, { order }: DoneStep): Promise<void> {
+export async function noteBought(parts: WaitingListDependencies, { order }: DoneStep): Promise<void> {
   if (!order.buyer && !order.customerPhone) return
   const entries = [...new Set(order.lines.map(line => line.eventId))].flatMap(eventId =>
     waitingListAt(parts.replica.state, eventId),
@@ -40,7 +40,7 @@ export async function noteBought(parts: Parts, { order }: DoneStep): Promise<voi
 const isOffer = (order: Order) => order.seller === order.terminalId && beganUnpaid(order)
 
 /** Gives a wish another order, or none, unless it has got one meanwhile. */
-const moveOn = (parts: Parts, { seller }: Order, seen: WaitingListEntry, orderId: string | undefined) =>
+const moveOn = (parts: WaitingListDependencies, { seller }: Order, seen: WaitingListEntry, orderId: string | undefined) =>
   editEntry(parts, { username: seller }, { eventId: seen.eventId, username: seen.username }, async entry => {
     if (!entry || entry.orderId !== seen.orderId) throw refused('changed')
     return {
@@ -51,7 +51,7 @@ const moveOn = (parts: Parts, { seller }: Order, seen: WaitingListEntry, orderId
   })
 
 /** An order without a customer's record is that of whoever has its name and its telephone number. */
-async function ofItsGuest({ customers }: Parts, order: Order, entries: readonly WaitingListEntry[]) {
+async function ofItsGuest({ customers }: WaitingListDependencies, order: Order, entries: readonly WaitingListEntry[]) {
   const { buyer, customerName = '', customerPhone = '' } = order
   if (buyer || entries.length === 0) return entries.filter(({ username }) => username === buyer)
   const people = await customers.named(entries.map(({ username }) => username))

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util'
 import type { WaitingListEntry } from '../../data/keyspace'
 import { waitingListAt } from '../selling'
 import { editEntry } from './edit-list'
-import { hasOpenOffer, type Parts, refused } from './parts'
+import { hasOpenOffer, type WaitingListDependencies, refused } from './parts'
 
 /** A wish stays with its record when that is merged. So a person may have two, of which the later one is spare. */
-async function spareEntries(parts: Parts, eventId: string): Promise<WaitingListEntry[]> {
+async function spareEntries(parts: WaitingListDependencies, eventId: string): Promise<WaitingListEntry[]> {
   const entries = waitingListAt(parts.replica.state, eventId)
   const people = await parts.customers.named(entries.map(({ username }) => username))
   const personOf = ({ username }: WaitingListEntry) => people.get(username)?.username ?? username
@@ -20,7 +20,7 @@ async function spareEntries(parts: Parts, eventId: string): Promise<WaitingListE
 }
 
 /** Leaves each person one turn on an event's list. An offer that was made stays. */
-export async function dropSpareEntries(parts: Parts, eventId: string): Promise<void> {
+export async function dropSpareEntries(parts: WaitingListDependencies, eventId: string): Promise<void> {
   for (const spare of await spareEntries(parts, eventId))
     await editEntry(parts, { username: parts.terminalId }, spare, async entry => {
       if (!isDeepStrictEqual(entry, spare)) throw refused('changed')

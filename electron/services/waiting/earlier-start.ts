@@ -1,10 +1,10 @@
 import type { Event } from '#shared/events/event'
 import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
 import { waitingListAt } from '../selling'
-import { offerOf, type Parts, venueTimeNow } from './parts'
+import { offerOf, type WaitingListDependencies, venueTimeNow } from './parts'
 
 /** Shortens the offers that were made for a later start, so that the foyer can still have their places. */
-export async function shortenOffers(parts: Parts, event: Event): Promise<void> {
+export async function shortenOffers(parts: WaitingListDependencies, event: Event): Promise<void> {
   const { replica, selling, terminalId } = parts
   const startMs = Date.parse(event.start)
   for (const entry of waitingListAt(replica.state, event.eventId)) {

@@ -1,4 +1,4 @@
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import type { Compare, Op } from '../../cluster/etcd/model'
@@ -7,7 +7,7 @@ import { keyspace, type WaitingListEntry } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { editTries, found } from '../../terminal/edit-record'
 import { readTypes, rewritten } from '../events'
-import type { Parts } from './parts'
+import type { WaitingListDependencies } from './parts'
 
 interface ListStep {
   eventId: string
@@ -20,10 +20,10 @@ interface ListStep {
  * @param plan is called again when another till was faster. The replica then has all earlier edits.
  */
 export async function editList(
-  { connection, replica, auditLog }: Parts,
+  { connection, replica, auditLog }: WaitingListDependencies,
   by: Actor,
   { eventId, operationId }: ListStep,
-  plan: (event: Event) => Promise<Action & { compare?: Compare[]; success: Op[] }>,
+  plan: (event: Event) => Promise<AuditAction & { compare?: Compare[]; success: Op[] }>,
 ): Promise<void> {
   for (let tries = 1; ; tries++) {
     const types = await readTypes(connection, eventId)
@@ -46,13 +46,13 @@ export type WaitingListStep = ListStep & { username: string }
 
 /** `editList` for one customer's wish. A change without a `wish` removes it. */
 export const editEntry = (
-  parts: Parts,
+  parts: WaitingListDependencies,
   by: Actor,
   step: WaitingListStep,
   change: (
     now: WaitingListEntry | undefined,
     event: Event,
-  ) => Promise<Action & { entry?: WaitingListEntry; compare?: Compare[] }>,
+  ) => Promise<AuditAction & { entry?: WaitingListEntry; compare?: Compare[] }>,
 ) =>
   editList(parts, by, step, async event => {
     const key = keyspace.wish.key(step.username, step.eventId)

@@ -2,21 +2,21 @@ import { keyspace } from '../../data/keyspace'
 import { keptOf } from '../../data/replica'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
-import type { Mail } from '../mail'
+import type { MailService } from '../mail'
 import type { DoneStep, OnHostedDone } from '../selling'
 import { onceSwitchedOn } from '../settings'
 import { noteBought } from './bought'
 import { offerWriter } from './letter'
 import { keepOffering } from './offers'
-import type { Parts } from './parts'
-import { createWaiting, type Waiting } from './service'
+import type { WaitingListDependencies } from './parts'
+import { createWaiting, type WaitingListService } from './service'
 import { following, readFigures, readList } from './views'
 
-export type { Waiting } from './service'
+export type { WaitingListService } from './service'
 
 export const waitingCapability = capability({
   alsoIn: ['training'],
-  start(terminal: Terminal & Pick<Parts, 'selling' | 'customers' | 'settings'>) {
+  start(terminal: Terminal & Pick<WaitingListDependencies, 'selling' | 'customers' | 'settings'>) {
     const waiting = createWaiting(terminal)
     terminal.selling.onDone(done => endBypassAfter(terminal, waiting, done))
     terminal.selling.onDone(noteBuyers(terminal))
@@ -36,22 +36,22 @@ export const waitingCapability = capability({
 
 /** A training has waiting lists, but no email, no web shop and no kiosk. */
 export const waitingFromOutsideCapability = capability({
-  start(terminal: Terminal & Parts & { mail: Mail; onHostedDone: OnHostedDone }) {
+  start(terminal: Terminal & WaitingListDependencies & { mail: MailService; onHostedDone: OnHostedDone }) {
     terminal.mail.addWriter(offerWriter(terminal))
     terminal.onHostedDone(noteBuyers(terminal))
     return {}
   },
 })
 
-const noteBuyers = (parts: Parts) => (done: DoneStep) =>
+const noteBuyers = (parts: WaitingListDependencies) => (done: DoneStep) =>
   void noteBought(parts, done).catch((err: unknown) =>
     parts.log.info({ 'event.action': 'wish-not-met', err }, 'a buyer remains on a waiting list'),
   )
 
 /** A supervisor's yes is for one sale. */
 function endBypassAfter(
-  { replica, terminalId, log }: Parts,
-  waiting: Waiting,
+  { replica, terminalId, log }: WaitingListDependencies,
+  waiting: WaitingListService,
   { order, operationId }: DoneStep,
 ) {
   if (operationId !== undefined) return

@@ -4,7 +4,7 @@ import { id } from '#shared/base/ids'
 import { catalogues } from '#shared/languages/all'
 import { publicLink } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { letterParts, mailKind, type Writer } from '../mail'
+import { letterParts, mailKind, type MailTemplate } from '../mail'
 import { readOrder } from '../orders'
 
 export const offerMail = mailKind('offer', z.looseObject({ orderId: id }))
@@ -13,7 +13,7 @@ export const offerMail = mailKind('offer', z.looseObject({ orderId: id }))
 export const offerMailId = 'offer'
 
 /** Writes nothing about an offer that has ended meanwhile. */
-export const offerWriter = (sources: Uses<'connection' | 'replica' | 'clock'>): Writer =>
+export const offerWriter = (sources: Uses<'connection' | 'replica' | 'clock'>): MailTemplate =>
   offerMail.writer(async ({ orderId }, reader) => {
     const order = await readOrder(sources.connection, orderId)
     const { status, reservedUntil, lines, number, totalMinor, currency } = order

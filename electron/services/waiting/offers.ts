@@ -14,10 +14,10 @@ import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
 import { dropSpareEntries } from './doubles'
 import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
-import { listedEvents, offerMinutesOf, type Parts, venueTimeNow } from './parts'
+import { listedEvents, offerMinutesOf, type WaitingListDependencies, venueTimeNow } from './parts'
 
 /** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
-export function keepOffering(parts: Parts): BackgroundJob {
+export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
   const { replica } = parts
   /** The lists in which nobody stands twice, since a customer last changed. */
   let checked = new Set<string>()
@@ -57,7 +57,7 @@ export function keepOffering(parts: Parts): BackgroundJob {
 }
 
 /** Reserves places for the first in line whose wish fits. @returns whether it did */
-async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
+async function offerNext(parts: WaitingListDependencies, eventId: string): Promise<boolean> {
   const { connection, replica, customers, selling, clock, terminalId } = parts
   const { state } = replica
   const nowMs = venueTimeNow(parts)
@@ -103,7 +103,7 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
 }
 
 /** An offer ends on time unless it was accepted. Any other overdue reservation stays until a wish or a sale needs its places. */
-async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
+async function releaseOverdue(parts: WaitingListDependencies, eventId: string): Promise<void> {
   const { replica, selling, terminalId } = parts
   const overdue = (await selling.overdue.noShows()).filter(({ lines }) =>
     lines.some(line => line.eventId === eventId),
@@ -143,7 +143,7 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
 
 /** Lets the list say whose places an offer has. It is written first, because any till may make the offer afterwards. */
 async function noteNeeded(
-  { connection }: Parts,
+  { connection }: WaitingListDependencies,
   { username, eventId }: WaitingListEntry,
   orderIds: string[],
 ) {
@@ -156,7 +156,7 @@ async function noteNeeded(
 }
 
 /** Removes the lists of performances that are over or deleted, and each bypass whose time is up. */
-async function forgetEnded({ connection, replica: { state }, clock }: Parts): Promise<void> {
+async function forgetEnded({ connection, replica: { state }, clock }: WaitingListDependencies): Promise<void> {
   const nowMs = slowestClockMs(state.presences, clock.now())
   const isOver = (eventId: string) => {
     const event = state.inventories.get(eventId)?.event?.value

@@ -11,16 +11,16 @@ import type { TerminalParts } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import type { Customers } from '../customers'
 import { readOrders } from '../orders'
-import type { Approved, Selling } from '../selling'
-import type { Settings } from '../settings'
+import type { Approved, SellingService } from '../selling'
+import type { SettingsService } from '../settings'
 
-export interface Parts extends TerminalParts {
-  selling: Selling
+export interface WaitingListDependencies extends TerminalParts {
+  selling: SellingService
   customers: Customers
-  settings: Settings
+  settings: SettingsService
 }
 
-export const venueTimeNow = ({ replica, clock }: Parts) => venueClockMs(replica.state.presences, clock.now())
+export const venueTimeNow = ({ replica, clock }: WaitingListDependencies) => venueClockMs(replica.state.presences, clock.now())
 
 export const offerMinutesOf = (state: ReplicaState): number =>
   settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes
@@ -31,7 +31,7 @@ export const listedEvents = (state: ReplicaState): string[] =>
     eventId => state.inventories.get(eventId)?.event?.value.status !== 'cancelled',
   )
 
-export const offerOf = async ({ connection }: Parts, entry: WaitingListEntry | undefined) =>
+export const offerOf = async ({ connection }: WaitingListDependencies, entry: WaitingListEntry | undefined) =>
   entry?.orderId ? (await readOrders(connection, [entry.orderId]))[0]?.order : undefined
 
 /** How many places a guest wants. A change to the offer's reservation goes before what was entered. */
@@ -42,12 +42,12 @@ export const countOf = ({ eventId, count }: WaitingListEntry, offer: Order | und
 export const isLapsed = ({ eventId }: WaitingListEntry, order: Order): boolean =>
   order.status === 'released' || !keptLines(order).some(line => line.eventId === eventId)
 
-export async function hasOpenOffer(parts: Parts, entry: WaitingListEntry): Promise<boolean> {
+export async function hasOpenOffer(parts: WaitingListDependencies, entry: WaitingListEntry): Promise<boolean> {
   const order = await offerOf(parts, entry)
   return order !== undefined && stateOf(order).owes && !isLapsed(entry, order)
 }
 
-export const endOffer = ({ selling }: Parts, by: Pick<Approved, 'username' | 'name'>, { orderId }: Order) =>
+export const endOffer = ({ selling }: WaitingListDependencies, by: Pick<Approved, 'username' | 'name'>, { orderId }: Order) =>
   selling.releaseReservation(
     { ...by, approvedBy: undefined },
     { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' },

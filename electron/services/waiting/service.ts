@@ -16,21 +16,21 @@ import {
   hasOpenOffer,
   isLapsed,
   offerOf,
-  type Parts,
+  type WaitingListDependencies,
   refused,
   venueTimeNow,
   waitingAgain,
 } from './parts'
 
-type Staff = Pick<Approved, 'username' | 'name'>
+type WaitingListOperator = Pick<Approved, 'username' | 'name'>
 
 /** What the staff do with a list. */
-export interface Waiting
+export interface WaitingListService
   extends Service<'waiting', 'enter' | 'amend' | 'remove' | 'endBypass' | 'setOfferTime'>,
-    Service<'waiting', 'setHere' | 'noteCall' | 'passOn', Staff>,
+    Service<'waiting', 'setHere' | 'noteCall' | 'passOn', WaitingListOperator>,
     Service<'waiting', 'bypass', Approved> {}
 
-export function createWaiting(parts: Parts): Waiting {
+export function createWaiting(parts: WaitingListDependencies): WaitingListService {
   const { connection, replica, selling, terminalId, clock } = parts
 
   async function entryOf({ username, eventId }: WaitingListStep) {
@@ -40,7 +40,7 @@ export function createWaiting(parts: Parts): Waiting {
 
   const offerTo = async (step: WaitingListStep) => offerOf(parts, await entryOf(step))
 
-  async function release(by: Staff, step: WaitingListStep): Promise<void> {
+  async function release(by: WaitingListOperator, step: WaitingListStep): Promise<void> {
     const order = await offerTo(step)
     if (!order || order.status === 'released') return
     if (order.status !== 'reserved') throw refused('changed')
@@ -48,7 +48,7 @@ export function createWaiting(parts: Parts): Waiting {
   }
 
   const change = (
-    by: Pick<Staff, 'username'>,
+    by: Pick<WaitingListOperator, 'username'>,
     step: WaitingListStep,
     fields: (entry: WaitingListEntry, event: Event) => Promise<Partial<WaitingListEntry>>,
   ) =>
@@ -76,7 +76,7 @@ export function createWaiting(parts: Parts): Waiting {
     return others.filter(entry => people.get(entry.username)?.username === people.get(username)?.username)
   }
 
-  const enter: Waiting['enter'] = (by, step) =>
+  const enter: WaitingListService['enter'] = (by, step) =>
     editEntry(parts, by, step, async (before, event) => {
       const { operationId: _, isHere, ...entry } = step
       for (const earlier of [before, ...(await entriesOfDoubles(entry))])
@@ -95,7 +95,7 @@ export function createWaiting(parts: Parts): Waiting {
       }
     })
 
-  const noteCall: Waiting['noteCall'] = async (by, step) => {
+  const noteCall: WaitingListService['noteCall'] = async (by, step) => {
     const entry = await entryOf(step)
     const order = await offerOf(parts, entry)
     const event = replica.state.inventories.get(step.eventId)?.event?.value
@@ -118,7 +118,7 @@ export function createWaiting(parts: Parts): Waiting {
 
   /** Whoever leaves the foyer loses the time that coming had given them. */
   async function endAsAccepted(
-    by: Staff,
+    by: WaitingListOperator,
     { eventId, operationId }: WaitingListStep & { operationId: string },
     offer: Order,
   ) {

@@ -14,7 +14,7 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
 import { bypassAt, isHere, typesFor, waitingListAt } from '../selling'
 import { offerMailId } from './letter'
-import { countOf, isLapsed, listedEvents, offerMinutesOf, type Parts, venueTimeNow } from './parts'
+import { countOf, isLapsed, listedEvents, offerMinutesOf, type WaitingListDependencies, venueTimeNow } from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 
@@ -43,7 +43,7 @@ function lapseOf(
 }
 
 /** An event's wishes, each with what has come of it, and with its reservation while that is open. */
-async function statusesAt({ connection, replica }: Parts, eventId: string) {
+async function statusesAt({ connection, replica }: WaitingListDependencies, eventId: string) {
   const entries = waitingListAt(replica.state, eventId)
   const keysOf = ({ orderId }: WaitingListEntry) =>
     orderId ? [orderKey(orderId), keyspace.mail.key(orderId, offerMailId)] : []
@@ -74,7 +74,7 @@ const accessibleLeftIn = (areas: Iterable<AreaState>): number =>
   ).length
 
 /** @throws Refusal `NOT_FOUND` */
-export async function readList(parts: Parts, eventId: string): Promise<WaitingList> {
+export async function readList(parts: WaitingListDependencies, eventId: string): Promise<WaitingList> {
   const { state } = parts.replica
   const event = found(state.inventories.get(eventId)?.event?.value, 'event', eventId)
   const standings = await statusesAt(parts, eventId)
@@ -115,7 +115,7 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
 const placesOf = (some: { entry: WaitingListEntry }[]) =>
   some.reduce((sum, { entry }) => sum + entry.count, 0)
 
-export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] }> {
+export async function readFigures(parts: WaitingListDependencies): Promise<{ lists: ListFigures[] }> {
   const { state } = parts.replica
   const lists = listedEvents(state).map(async eventId => {
     const all = await statusesAt(parts, eventId)
@@ -149,7 +149,7 @@ const shownKinds = [keyspace.wish, keyspace.bypass, keyspace.user, keyspace.conf
 
 /** Yields a view now, and after each change that may concern a list. */
 export async function* following<View>(
-  { replica }: Parts,
+  { replica }: WaitingListDependencies,
   read: () => Promise<View>,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<View, void, void> {

@@ -1,4 +1,4 @@
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -57,6 +57,6 @@ export async function openArena(connection: Connection, eventId: string, capacit
 export const ticketTypeKey = (eventId: string) => keyspace.ticketType.key(eventId, type)
 
 /** What an order asks for: any places of the arena. */
-export const wanted = (eventId: string): Wanted[] => [
+export const wanted = (eventId: string): PlaceSelection[] => [
   { pick: 'any', eventId, count: ticketsPerOrder, ticketType: type, priceType: 'adult' },
 ]

@@ -3,7 +3,7 @@ import { wireFor } from '../../cluster/etcd/connection/wire'
 import type { Op, Txn } from '../../cluster/etcd/model'
 
 /** A terminal's transaction, ready to be sent by a bare client. */
-export interface Prepared {
+export interface PreparedTransaction {
   request: ITxnRequest
   /** The revision compares. Their revisions differ in this client's namespace. */
   revisions: { compare: ICompare; key: string }[]
@@ -20,11 +20,11 @@ export const bareEtcd = (endpoint: string) =>
 
 /** The same requests as a terminal's, with nothing of the application around them. */
 export interface BareClient {
-  prepare(txn: Txn): Prepared
+  prepare(txn: Txn): PreparedTransaction
   /** Stores the revision of a key that this client did not write. */
   learn(key: string, modRevision: number): void
   /** @throws Error when etcd refuses the transaction. */
-  send(prepared: Prepared): Promise<void>
+  send(prepared: PreparedTransaction): Promise<void>
   /** Watches the namespace and does nothing with it. */
   watch(): Promise<void>
   close(): void

@@ -1,9 +1,9 @@
 import { Etcd3 } from 'etcd3'
-import { type Entry, writeAll } from '../../cluster/etcd/bulk'
+import { type BulkEntry, writeAll } from '../../cluster/etcd/bulk'
 import type { Invocation } from '../../hosts/cli/command'
 import { startCluster, type TestCluster } from '../testing/cluster'
 import { nodesOf, pairsOf } from './flags'
-import { compare, interleavedPairs, type Pair, report } from './measure'
+import { compare, interleavedPairs, type BenchPair, report } from './measure'
 import { populationOf } from './population'
 
 /** Enough keys to keep each way of writing busy for about half a second. */
@@ -56,12 +56,12 @@ export async function benchImport({ flags, values, io }: Invocation): Promise<nu
   }
 }
 
-function sentence({ ours, raw }: Pair<Rates>): string {
+function sentence({ ours, raw }: BenchPair<Rates>): string {
   const [written, drawn, put] = [ours.writing, ours.populating, raw.writing].map(Math.round)
   return `${written} keys a second, ${drawn} drawn too, beside ${put}`
 }
 
-async function writeRate(cluster: TestCluster, entries: Iterable<Entry>): Promise<number> {
+async function writeRate(cluster: TestCluster, entries: Iterable<BulkEntry>): Promise<number> {
   const connection = cluster.connection()
   await connection.get('connected')
   const startedAt = performance.now()
@@ -71,7 +71,7 @@ async function writeRate(cluster: TestCluster, entries: Iterable<Entry>): Promis
   return perSecond
 }
 
-async function putRate(client: Etcd3, namespace: string, entries: readonly Entry[]): Promise<number> {
+async function putRate(client: Etcd3, namespace: string, entries: readonly BulkEntry[]): Promise<number> {
   const startedAt = performance.now()
   for (const { key, value } of entries) await client.put(namespace + key).value(value)
   return rate(entries.length, startedAt)
@@ -80,7 +80,7 @@ async function putRate(client: Etcd3, namespace: string, entries: readonly Entry
 const rate = (keys: number, startedAt: number) => (1_000 * keys) / (performance.now() - startedAt)
 
 /** The first keys of a population, in the shares populate has by default. */
-function* entriesOf(seed: number, count: number): Generator<Entry> {
+function* entriesOf(seed: number, count: number): Generator<BulkEntry> {
   const population = populationOf({ seed, events: 200, users: 1_000, purchases: 4_000 })
   let left = count
   for (const entry of population.entries()) {

@@ -1,7 +1,7 @@
-import { type Command, CommandFailure } from '../../hosts/cli/command'
+import { type CliCommand, CommandFailure } from '../../hosts/cli/command'
 
 /** What `cli bench` can measure, each loaded when it is asked for. */
-const benches: Record<string, { summary: string; load(): Promise<Command['run']> }> = {
+const benches: Record<string, { summary: string; load(): Promise<CliCommand['run']> }> = {
   sale: {
     summary: 'committed orders a second of terminals, beside the same transactions',
     load: async () => (await import('./sale')).benchSale,
@@ -53,7 +53,7 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
   },
 }
 
-export const benchCommand: Command = {
+export const benchCommand: CliCommand = {
   usage: `${Object.keys(benches).join('|')} [--clients N] [--pairs N] [--nodes N] [--sold N]`,
   help: `Measures one thing beside the raw operation of etcd, on a cluster of its own: the median of interleaved pairs
 and its 95 % interval.

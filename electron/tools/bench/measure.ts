@@ -1,5 +1,5 @@
 /** One measurement of our code and one of the raw operation, taken back to back. */
-export interface Pair<T = number> {
+export interface BenchPair<T = number> {
   ours: T
   raw: T
 }
@@ -17,9 +17,9 @@ export interface Estimate {
  */
 export async function interleavedPairs<T = number>(
   count: number,
-  measure: { ours(): Promise<T>; raw(): Promise<T>; onPair?(pair: Pair<T>, index: number): void },
-): Promise<Pair<T>[]> {
-  const pairs: Pair<T>[] = []
+  measure: { ours(): Promise<T>; raw(): Promise<T>; onPair?(pair: BenchPair<T>, index: number): void },
+): Promise<BenchPair<T>[]> {
+  const pairs: BenchPair<T>[] = []
   for (let index = -1; index < count; index++) {
     const oursFirst = index % 2 === 0
     const early = oursFirst ? await measure.ours() : await measure.raw()
@@ -33,13 +33,13 @@ export async function interleavedPairs<T = number>(
 }
 
 /** Estimates of one figure. `ratio` is the median of the pairs' ratios (ours ÷ raw), not the ratio of medians. */
-export interface Comparison {
+export interface BenchComparison {
   ratio: Estimate
   ours: Estimate
   raw: Estimate
 }
 
-export function compare<T>(pairs: readonly Pair<T>[], figure: (measured: T) => number): Comparison {
+export function compare<T>(pairs: readonly BenchPair<T>[], figure: (measured: T) => number): BenchComparison {
   return {
     ratio: estimate(pairs.map(({ ours, raw }) => figure(ours) / figure(raw))),
     ours: estimate(pairs.map(({ ours }) => figure(ours))),
@@ -50,7 +50,7 @@ export function compare<T>(pairs: readonly Pair<T>[], figure: (measured: T) => n
 /** The last line of `cli bench … --json`. */
 export function report(
   name: string,
-  pairs: readonly Pair[],
+  pairs: readonly BenchPair[],
 ): {
   name: string
   ratio: number

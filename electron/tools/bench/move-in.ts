@@ -14,7 +14,7 @@ import { openSmallVenue } from '../testing/venue'
 import { nodesOf } from './flags'
 
 const sizes = { customers: [10_000, 100_000], tickets: [2_000, 20_000] }
-type Kind = keyof typeof sizes
+type MigrationListKind = keyof typeof sizes
 const saleEveryMs = 250
 
 const rowsOf = {
@@ -31,7 +31,7 @@ const rowsOf = {
   },
 }
 
-const fileOf = (kind: Kind, rows: number) =>
+const fileOf = (kind: MigrationListKind, rows: number) =>
   [rowsOf[kind].headings, ...Array.from({ length: rows }, (_, n) => rowsOf[kind].row(n))].join('\n')
 
 /** `cli bench move-in`: the time to read and write lists of customers and of tickets, while the same till sells. */
@@ -50,7 +50,7 @@ export async function benchMoveIn({ flags, values, io }: Invocation): Promise<nu
   return runs.every(run => run.written === run.rows) ? 0 : 1
 }
 
-async function moveIn(cluster: TestCluster, kind: Kind, rows: number) {
+async function moveIn(cluster: TestCluster, kind: MigrationListKind, rows: number) {
   const namespace = cluster.freshNamespace()
   await openSmallVenue(cluster.connection(namespace), 2_000)
   await using till = await startTerminal(cluster, { namespace })

@@ -4,10 +4,10 @@ import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 
 /** What a process of a bench can be asked to do; inputs and answers are plain values. */
-export type Tasks = Record<string, (input: never) => Promise<unknown>>
+export type TaskHandlers = Record<string, (input: never) => Promise<unknown>>
 
 /** A child process, such as a terminal of a bench. It ends with its parent. */
-export interface TaskProcess<T extends Tasks> extends AsyncDisposable {
+export interface TaskProcess<T extends TaskHandlers> extends AsyncDisposable {
   /** @throws what the task threw, or that the process ended. */
   ask<N extends keyof T>(name: N, input: Parameters<T[N]>[0]): Promise<Awaited<ReturnType<T[N]>>>
   /** Freezes, resumes or kills the process, whatever it is doing. */
@@ -16,13 +16,13 @@ export interface TaskProcess<T extends Tasks> extends AsyncDisposable {
   readonly gone: Promise<void>
 }
 
-interface Question {
+interface TaskRequest {
   id: number
   name: string
   input: unknown
 }
-type Answer = { id: number; value: unknown } | { id: number; problem: string }
-interface Note {
+type TaskResponse = { id: number; value: unknown } | { id: number; problem: string }
+interface TaskNotification {
   note: unknown
 }
 
@@ -30,7 +30,7 @@ interface Note {
  * Runs the module at `path`, which calls `serveTasks`, in a child process.
  * @param onNote receives the notes that the child sends with `tell`
  */
-export function startProcess<T extends Tasks>(
+export function startProcess<T extends TaskHandlers>(
   path: string,
   onNote?: (note: unknown) => void,
 ): TaskProcess<T> {
@@ -43,7 +43,7 @@ export function startProcess<T extends Tasks>(
   })
   const waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
   let asked = 0
-  child.on('message', (answer: Answer | Note) => {
+  child.on('message', (answer: TaskResponse | TaskNotification) => {
     if ('note' in answer) return onNote?.(answer.note)
     const asker = waiting.get(answer.id)
     waiting.delete(answer.id)
@@ -64,7 +64,7 @@ export function startProcess<T extends Tasks>(
         const id = ++asked
         // The answer is what the task of this name returns: both sides are typed by the same tasks.
         waiting.set(id, { resolve: value => resolve(value as never), reject })
-        child.send({ id, name, input } as Question, error => error && reject(error))
+        child.send({ id, name, input } as TaskRequest, error => error && reject(error))
       }),
     [Symbol.asyncDispose]: () => ended(child),
   }
@@ -79,12 +79,12 @@ async function ended(child: ChildProcess): Promise<void> {
 
 /** Sends a note to the parent process. The note is on its way even if this process is killed next. */
 export function tell(note: unknown): void {
-  if (process.connected) process.send?.({ note } satisfies Note)
+  if (process.connected) process.send?.({ note } satisfies TaskNotification)
 }
 
 /** The child's side of `startProcess`: runs tasks until the parent disconnects, then calls `close`. */
-export function serveTasks(tasks: Tasks, close: () => Promise<void> = async () => {}): void {
-  const answer = async ({ id, name, input }: Question): Promise<Answer> => {
+export function serveTasks(tasks: TaskHandlers, close: () => Promise<void> = async () => {}): void {
+  const answer = async ({ id, name, input }: TaskRequest): Promise<TaskResponse> => {
     try {
       const task = tasks[name]
       if (!task) throw new Error(`There is no task ${name}`)
@@ -93,7 +93,7 @@ export function serveTasks(tasks: Tasks, close: () => Promise<void> = async () =
       return { id, problem: error instanceof Error ? (error.stack ?? error.message) : String(error) }
     }
   }
-  process.on('message', async (question: Question) => {
+  process.on('message', async (question: TaskRequest) => {
     const said = await answer(question)
     if (process.connected) process.send?.(said)
   })

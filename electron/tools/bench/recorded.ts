@@ -1,7 +1,7 @@
 import type { Connection, Txn } from '../../cluster/etcd/model'
 import { sharedNow } from './clock'
 
-export interface Sent {
+export interface SentTransaction {
   txn: Txn
   /** When it was handed to the connection. */
   at: number
@@ -11,11 +11,11 @@ export interface Sent {
 export interface Recorded {
   connection: Connection
   /** Returns the transactions recorded since the last call. */
-  take(): Sent[]
+  take(): SentTransaction[]
 }
 
 export function recorded(connection: Connection): Recorded {
-  let carriedOut: Sent[] = []
+  let carriedOut: SentTransaction[] = []
   return {
     connection: {
       ...connection,

@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os'
-import { startProcess, type TaskProcess, type Tasks } from './processes'
+import { startProcess, type TaskProcess, type TaskHandlers } from './processes'
 
 /** Processes that do the same work, each with some of the terminals of a bench. */
-export interface TerminalProcesses<T extends Tasks> extends AsyncDisposable {
+export interface TerminalProcesses<T extends TaskHandlers> extends AsyncDisposable {
   /** Asks all of them at once. @throws what one of them threw. */
   ask<N extends keyof T>(name: N, input: Parameters<T[N]>[0]): Promise<Awaited<ReturnType<T[N]>>[]>
 }
@@ -13,7 +13,7 @@ export interface TerminalProcesses<T extends Tasks> extends AsyncDisposable {
  * @param path the module that each process runs
  * @param start asks a process to start its terminals
  */
-export async function startTerminalProcesses<T extends Tasks>(
+export async function startTerminalProcesses<T extends TaskHandlers>(
   path: string,
   count: number,
   start: (process: TaskProcess<T>, ids: string[]) => Promise<unknown>,

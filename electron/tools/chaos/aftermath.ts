@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { auditCommand } from '../../hosts/cli/audit'
-import type { Violation } from './checker'
-import type { Arena } from './faults/fault'
-import type { Picture } from './history'
+import type { ChaosViolation } from './checker'
+import type { ChaosEnvironment } from './faults/fault'
+import type { ReplicaSnapshot } from './history'
 import { patiently } from './patiently'
 
 /** Waits until the store stops changing, then collects its final state and every terminal's picture. */
-export async function quiet({ cluster, terminals }: Pick<Arena, 'cluster' | 'terminals'>) {
+export async function quiet({ cluster, terminals }: Pick<ChaosEnvironment, 'cluster' | 'terminals'>) {
   for (let tries = 1; ; tries++) {
     const { revision } = await patiently(() => cluster.direct.range('', '\0', { limit: 1 }))
     const shown = await Promise.all(terminals.map(terminal => terminal.picture(revision, 10_000)))
@@ -16,7 +16,7 @@ export async function quiet({ cluster, terminals }: Pick<Arena, 'cluster' | 'ter
       at = page.revision
       for (const { key, value } of page.kvs) finalKeys.set(key, value)
     }
-    const pictures = shown.filter((picture): picture is Picture => picture !== undefined)
+    const pictures = shown.filter((picture): picture is ReplicaSnapshot => picture !== undefined)
     if ((at === revision && pictures.every(picture => picture.revision <= revision)) || tries === 10)
       return { revision: at, pictures, finally: finalKeys }
     await pause(1_000)
@@ -27,7 +27,7 @@ export async function quiet({ cluster, terminals }: Pick<Arena, 'cluster' | 'ter
 export async function audit(
   endpoints: string[],
   namespace: string,
-): Promise<{ violations: Violation[]; kept: Record<string, number> }> {
+): Promise<{ violations: ChaosViolation[]; kept: Record<string, number> }> {
   const out: string[] = []
   await auditCommand.run({
     flags: { endpoints, dataDir: '', namespace, json: true },

@@ -3,11 +3,11 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { keepReportingCopy } from '../testing/reporting-copy'
 import { audit, quiet } from './aftermath'
 import { Belongings } from './belongings'
-import { check, type Violation } from './checker'
+import { check, type ChaosViolation } from './checker'
 import { trailOf } from './checker/trail'
 import { startChaosCluster } from './cluster'
-import type { Arena } from './faults/fault'
-import type { Attempt } from './history'
+import type { ChaosEnvironment } from './faults/fault'
+import type { ChaosAttempt } from './history'
 import { observe } from './observer'
 import type { ChaosOptions } from './options'
 import { previousRelease, unpackRelease } from './other-release'
@@ -98,7 +98,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
     copyViolations(copy, direct, { revision, kept: audited.kept }),
     copyWithinMs,
     'the reports do not catch up',
-  ).catch((error: unknown): Violation[] => [{ rule: 'reports-fail', counts: 'other', about: String(error) }])
+  ).catch((error: unknown): ChaosViolation[] => [{ rule: 'reports-fail', counts: 'other', about: String(error) }])
   const withTrails = audited.violations.map(violation => ({
     ...violation,
     trail: trailOf(violation.about, { steps: observer.steps, attempts }),
@@ -125,14 +125,14 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
 }
 
 /** A terminal that is refused everything breaks no rule, and the others would make up for its orders. */
-const hasSold = (id: string, attempts: readonly Attempt[]) =>
+const hasSold = (id: string, attempts: readonly ChaosAttempt[]) =>
   attempts.some(
     ({ terminalId, subject, outcome }) =>
       terminalId === id && subject.does === 'make-order' && outcome === 'ok',
   )
 
 /** Messages that the network has kept back: each arrives after its delay, or with `deliverAll`. */
-function keepLate(direct: Arena['cluster']['direct']) {
+function keepLate(direct: ChaosEnvironment['cluster']['direct']) {
   const underWay = new Set<Promise<unknown>>()
   let close = () => {}
   const closed = new Promise<void>(resolve => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { type Run, rowOf, tableHead, totalOf } from './full-table'
+import { type ChaosRunOutcome, rowOf, tableHead, totalOf } from './full-table'
 import type { ChaosResult } from './result'
 
-const run = (more: Partial<ChaosResult> = {}): Run => ({
+const run = (more: Partial<ChaosResult> = {}): ChaosRunOutcome => ({
   held: true,
   result: {
     orders: 250,
@@ -29,7 +29,7 @@ const run = (more: Partial<ChaosResult> = {}): Run => ({
   },
 })
 const tooLittle = run({ void: true, ok: false, voidBecause: ['only 3 faults struck'] })
-const notHeld: Run = { held: false, seed: 7, nodes: 5, problem: 'a | b' }
+const notHeld: ChaosRunOutcome = { held: false, seed: 7, nodes: 5, problem: 'a | b' }
 const wrong = {
   ok: false,
   oversold: 1,

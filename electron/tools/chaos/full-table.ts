@@ -1,7 +1,7 @@
 import type { ChaosResult } from './result'
 
 /** A run of the full campaign: its result, or why it broke off. */
-export type Run =
+export type ChaosRunOutcome =
   | { held: true; result: ChaosResult }
   | { held: false; seed: number; nodes: number; problem: string }
 
@@ -37,7 +37,7 @@ const line = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`
 export const tableHead = [line(columns), `|${'---|'.repeat(columns.length)}`]
 
 /** A line of the table in markdown. */
-export function rowOf(run: Run): string {
+export function rowOf(run: ChaosRunOutcome): string {
   if (!run.held)
     return line([
       run.seed,
@@ -57,7 +57,7 @@ const says = ({ ok, violations, voidBecause }: ChaosResult) =>
 
 /** @param wanted the minimum numbers of counted runs, orders and ambiguous operations */
 export function totalOf(
-  runs: readonly Run[],
+  runs: readonly ChaosRunOutcome[],
   wanted: { runs: number; orders: number; ambiguous: number },
 ): Total {
   const results = runs.flatMap(run => (run.held ? [run.result] : []))

@@ -2,7 +2,7 @@ import { availableParallelism, cpus } from 'node:os'
 import type { Invocation } from '../../hosts/cli/command'
 import { countOf } from '../bench/flags'
 import { runChaosTest } from './chaos'
-import { type Run, rowOf, tableHead, totalLines, totalOf } from './full-table'
+import { type ChaosRunOutcome, rowOf, tableHead, totalLines, totalOf } from './full-table'
 import { fullChaosTest, fullRun } from './profile'
 import { reportLines } from './report'
 
@@ -17,7 +17,7 @@ export async function runFull({ values, flags, io, signal }: Invocation): Promis
   const first = countOf(values, 'seed', 1, 0)
   const orders = countOf(values, 'orders', fullRun.orders)
   const terminals = countOf(values, 'terminals', fullRun.terminals)
-  const runs: Run[] = []
+  const runs: ChaosRunOutcome[] = []
 
   const runOnce = async (nodes: 3 | 5, seed: number): Promise<boolean> => {
     const onProgress = (sentence: string) => io.err(sentence)
@@ -32,8 +32,8 @@ export async function runFull({ values, flags, io, signal }: Invocation): Promis
       signal,
       onProgress,
     }).then(
-      (result): Run => ({ held: true, result }),
-      (error: unknown): Run => {
+      (result): ChaosRunOutcome => ({ held: true, result }),
+      (error: unknown): ChaosRunOutcome => {
         io.err(error instanceof Error ? (error.stack ?? error.message) : String(error))
         const [problem = ''] = (error instanceof Error ? error.message : String(error)).split('\n')
         return { held: false, seed, nodes, problem }

@@ -1,15 +1,15 @@
 /** One key as a revision left it; no value: it was deleted. */
-export interface Written {
+export interface HistoryWrite {
   key: string
   value: string | undefined
   leaseId: string | undefined
 }
 
 /** One revision of the store, whole, and when the observer saw it (`bench/clock`). */
-export interface Step {
+export interface HistoryStep {
   revision: number
   at: number
-  changes: Written[]
+  changes: HistoryWrite[]
 }
 
 /** The write that an attempt intends, with the ids that identify it in the store. */
@@ -35,10 +35,10 @@ export type Subject =
  * The outcome reported to a till. `refused`: certainly not done. `unknown`: may have been done or may still be, as when
  * the terminal was killed. `broken`: an error that is not a refusal.
  */
-export type Outcome = 'ok' | 'refused' | 'unknown' | 'broken'
+export type AttemptOutcome = 'ok' | 'refused' | 'unknown' | 'broken'
 
 /** One operation of a terminal, from its first line of code to its answer, on the shared clock (`bench/clock`). */
-export interface Attempt {
+export interface ChaosAttempt {
   id: string
   terminalId: string
   operation: string
@@ -46,14 +46,14 @@ export interface Attempt {
   startedAt: number
   /** Undefined if the terminal was killed during the attempt. */
   endedAt: number | undefined
-  outcome: Outcome
+  outcome: AttemptOutcome
   code: string | undefined
   /** The mark that an acknowledged change of a basket left in it, a Z report's hash, a door's result, or another date's order. */
   stepId: string | undefined
 }
 
 /** What a terminal shows, at a revision. */
-export interface Picture {
+export interface ReplicaSnapshot {
   terminalId: string
   revision: number
   /** The letter of every slot that is not free, by the key of its claim. */
@@ -63,13 +63,13 @@ export interface Picture {
 }
 
 /** Everything the checker looks at. */
-export interface History {
+export interface ChaosHistory {
   /** Every revision from the store's first on, in order. */
-  steps: readonly Step[]
+  steps: readonly HistoryStep[]
   /** Revisions that were seen, and that the store has forgotten. */
-  forgotten: readonly Step[]
-  attempts: readonly Attempt[]
+  forgotten: readonly HistoryStep[]
+  attempts: readonly ChaosAttempt[]
   /** The store's final values, by key, from a range read. */
   finally: ReadonlyMap<string, string>
-  pictures: readonly Picture[]
+  pictures: readonly ReplicaSnapshot[]
 }

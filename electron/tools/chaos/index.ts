@@ -1,4 +1,4 @@
-import { type Command, CommandFailure, type Invocation } from '../../hosts/cli/command'
+import { type CliCommand, CommandFailure, type Invocation } from '../../hosts/cli/command'
 import { countOf } from '../bench/flags'
 import { mayMakeNetworks } from '../testing/computers/network'
 import { runChaosTest } from './chaos'
@@ -10,7 +10,7 @@ import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
 
 /** `cli campaign`: sells under faults, and checks the history. */
-export const chaosCommand: Command = {
+export const chaosCommand: CliCommand = {
   usage:
     '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore | --computers] [--mutant NAME] [--full]',
   help: `Terminals, each a process of its own, sell at random on real etcd nodes through a network that loses, cuts and

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { Etcd3 } from 'etcd3'
 import { sharedNow } from '../bench/clock'
-import type { Step, Written } from './history'
+import type { HistoryStep, HistoryWrite } from './history'
 
 /**
  * After this much silence the observer moves to the next member, which costs nothing because it keeps its own cursor.
@@ -16,9 +16,9 @@ const readAgain = 1_000
 /** The witness of a campaign: every revision of the store, read off a bare watch directly at the nodes. */
 export interface Observer extends AsyncDisposable {
   /** The store's history, as it is now. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly HistoryStep[]
   /** Revisions that the store had and has lost. */
-  readonly forgotten: readonly Step[]
+  readonly forgotten: readonly HistoryStep[]
   readonly revision: number
   /** Why the history is not complete, if it is not. */
   readonly problem: string | undefined
@@ -46,11 +46,11 @@ export function observe(options: {
   namespace: string
   /** The store's first revision that is written. */
   from: number
-  onStep?(step: Step): void
+  onStep?(step: HistoryStep): void
 }): Observer {
   const { endpoints, namespace, from, onStep } = options
-  const steps: Step[] = []
-  const forgotten: Step[] = []
+  const steps: HistoryStep[] = []
+  const forgotten: HistoryStep[] = []
   let cursor = from
   /** The first revision that is not compacted away. */
   let oldest = from
@@ -59,7 +59,7 @@ export function observe(options: {
   let stop = () => {}
   let patienceMs = silenceMs
 
-  const take = (revision: number, changes: Written[]) => {
+  const take = (revision: number, changes: HistoryWrite[]) => {
     if (revision < cursor) {
       if (isDeepStrictEqual(steps[revision - from]?.changes, changes)) return
       forgotten.push(...steps.splice(revision - from))
@@ -73,7 +73,7 @@ export function observe(options: {
   }
 
   const takeAll = (events: readonly WatchEvent[]) => {
-    const byRevision = new Map<number, Written[]>()
+    const byRevision = new Map<number, HistoryWrite[]>()
     for (const { type, kv } of events) {
       const revision = Number(kv.mod_revision)
       const changes = byRevision.get(revision) ?? []

@@ -2,10 +2,10 @@ import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { keepReportingCopy, type ReportingCopy } from '../testing/reporting-copy'
-import type { Violation } from './checker'
+import type { ChaosViolation } from './checker'
 import { venue } from './venue'
 
-const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
+const violation = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
 
 /**
  * Compares a reporting copy that ran throughout a campaign with a copy built at the end, and the revenue in both with
@@ -16,7 +16,7 @@ export async function copyViolations(
   copy: ReportingCopy,
   connection: Connection,
   { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
-): Promise<Violation[]> {
+): Promise<ChaosViolation[]> {
   // A copy advances its revision only on a change that matters to reports, so rewrite the event unchanged.
   const event = await connection.get(keyspace.event.key(venue.eventId))
   if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })

@@ -1,5 +1,5 @@
-import type { Violation } from './checker'
-import type { Attempt } from './history'
+import type { ChaosViolation } from './checker'
+import type { ChaosAttempt } from './history'
 import type { ChaosOptions } from './options'
 import type { Struck } from './strike'
 
@@ -27,20 +27,20 @@ export interface ChaosResult {
   voidBecause: string[]
   struck: Record<string, number>
   outcomes: Record<string, number>
-  violations: Violation[]
+  violations: ChaosViolation[]
 }
 
-interface Run extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
+interface ChaosRunSummary extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
   struck: readonly Struck[]
-  attempts: readonly Attempt[]
+  attempts: readonly ChaosAttempt[]
 }
 
 export function resultOf(
   { seed, nodes, terminals, mutant }: ChaosOptions,
-  { struck, attempts, ...run }: Run,
+  { struck, attempts, ...run }: ChaosRunSummary,
 ): ChaosResult {
   const { orders, seconds, revisions, violations, voidBecause } = run
-  const counted = (kind: Violation['counts']) => violations.filter(({ counts }) => counts === kind).length
+  const counted = (kind: ChaosViolation['counts']) => violations.filter(({ counts }) => counts === kind).length
   return {
     orders,
     faults: struck.length,
@@ -70,12 +70,12 @@ export function resultOf(
 }
 
 /** How many faults met an operation under way. */
-export const countMet = (struck: readonly Struck[], attempts: readonly Attempt[]): number =>
+export const countMet = (struck: readonly Struck[], attempts: readonly ChaosAttempt[]): number =>
   struck.filter(({ at }) => attempts.some(isUnderWay(at))).length
 
 const isUnderWay =
   (at: number) =>
-  ({ startedAt, endedAt }: Attempt) =>
+  ({ startedAt, endedAt }: ChaosAttempt) =>
     startedAt <= at && (endedAt === undefined ? startedAt + 1_000 : endedAt) >= at
 
 function tally(names: readonly (string | undefined)[]): Record<string, number> {

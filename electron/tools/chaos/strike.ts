@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type Random, seededRandom } from '../../services/demo/venue/random'
 import { sharedNow } from '../bench/clock'
 import { series } from './faults'
-import type { Arena, Fault } from './faults/fault'
+import type { ChaosEnvironment, ChaosFault } from './faults/fault'
 import type { ChaosOptions } from './options'
 
 export interface Struck {
@@ -17,7 +17,7 @@ const healWithinMs = 90_000
 /** Runs every series of faults until enough has happened. */
 export async function strike(
   options: ChaosOptions,
-  arena: Omit<Arena, 'random' | 'strike'>,
+  arena: Omit<ChaosEnvironment, 'random' | 'strike'>,
   made: ReadonlySet<string>,
   elapsed: () => number,
 ) {
@@ -49,13 +49,13 @@ export async function strike(
 
 /** One fault after another, each kind as often as the others, until it is over. */
 async function keepFailing(
-  faults: readonly Fault[],
-  arena: Omit<Arena, 'random' | 'strike'>,
+  faults: readonly ChaosFault[],
+  arena: Omit<ChaosEnvironment, 'random' | 'strike'>,
   random: Random,
   isOver: () => boolean | undefined,
-  onStrike: (fault: Fault) => void,
+  onStrike: (fault: ChaosFault) => void,
 ): Promise<void> {
-  let bag: Fault[] = []
+  let bag: ChaosFault[] = []
   while (!isOver()) {
     if (bag.length === 0) bag = random.shuffled(faults)
     const fault = bag.pop()

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { bundled } from '../bench/bundled'
 import { startProcess, type TaskProcess } from '../bench/processes'
 import { type FaultProxy, startFaultProxy } from '../testing/fault-proxy'
-import type { Attempt, Picture } from './history'
+import type { ChaosAttempt, ReplicaSnapshot } from './history'
 import { withEdits } from './mutants/edits'
 import type { LateMessage, Weather } from './till/network'
 import { readAttempts } from './till/recorder'
-import type { StartInput, TerminalTasks } from './till/terminal-process'
+import type { ChaosStartInput, ChaosTerminalTasks } from './till/terminal-process'
 
 /** The campaign's handle on a terminal, which outlives restarts of its process. */
 export interface ChaosTerminal extends AsyncDisposable {
@@ -24,13 +24,13 @@ export interface ChaosTerminal extends AsyncDisposable {
   weather(weather: Weather): Promise<void>
   /** Stops its windows. @throws if they do not stop in time. */
   stop(): Promise<void>
-  picture(revision: number, withinMs: number): Promise<Picture | undefined>
+  picture(revision: number, withinMs: number): Promise<ReplicaSnapshot | undefined>
   /** The terminal's attempts, across all restarts. */
-  attempts(): Promise<Attempt[]>
+  attempts(): Promise<ChaosAttempt[]>
 }
 
 export interface TerminalSettings
-  extends Omit<StartInput, 'id' | 'endpoints' | 'dataDir' | 'recordPath' | 'life'> {
+  extends Omit<ChaosStartInput, 'id' | 'endpoints' | 'dataDir' | 'recordPath' | 'life'> {
   /** The nodes' direct endpoints. */
   nodes: readonly string[]
   /** The terminal script of another release. */
@@ -53,7 +53,7 @@ export async function createTerminal(id: string, settings: TerminalSettings): Pr
   const recordPath = join(dataDir, 'attempts.ndjson')
   const proxies = await Promise.all(nodes.map(startFaultProxy))
   const endpoints = proxies.map(({ address }) => address)
-  let running: TaskProcess<TerminalTasks> | undefined
+  let running: TaskProcess<ChaosTerminalTasks> | undefined
   let life = 0
   const alive = () => {
     if (!running) throw new Error(`${id} is not running`)
@@ -63,7 +63,7 @@ export async function createTerminal(id: string, settings: TerminalSettings): Pr
     id,
     proxies,
     async start() {
-      const started = startProcess<TerminalTasks>(script, note => onLate(note as LateMessage))
+      const started = startProcess<ChaosTerminalTasks>(script, note => onLate(note as LateMessage))
       running = started
       await started.ask('start', { ...rest, id, endpoints, dataDir, recordPath, life: life++ })
     },

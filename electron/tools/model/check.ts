@@ -1,17 +1,17 @@
-import { type Model, without } from './model'
-import { search, type Violation } from './search'
+import { type ProtocolModel, without } from './model'
+import { search, type ModelViolation } from './search'
 
 /** What goes wrong without a rule, in the scenario that shows it soonest. */
-export interface Row {
+export interface ModelCheckRow {
   rule: string
   title: string
   /** What had happened when the scenario began. */
   given: readonly string[]
-  violation: Violation | undefined
+  violation: ModelViolation | undefined
 }
 
 /** Looks for what goes wrong in `model` without the rule of that name. */
-export function missed({ rules, scenarios }: Model, name: string): Row {
+export function missed({ rules, scenarios }: ProtocolModel, name: string): ModelCheckRow {
   const found = scenarios
     .filter(({ needs }) => needs.includes(name))
     .map(({ title, given = [], worldOf }) => ({
@@ -23,11 +23,11 @@ export function missed({ rules, scenarios }: Model, name: string): Row {
   return { rule: rules[name] ?? name, title: '', given: [], violation: undefined, ...found }
 }
 
-const lengthOf = ({ violation }: { violation: Violation | undefined }) =>
+const lengthOf = ({ violation }: { violation: ModelViolation | undefined }) =>
   violation?.trace.length ?? Number.POSITIVE_INFINITY
 
 /** Formats the table that docs/internals/protocol.md must contain. */
-export function tableOf(rows: readonly Row[]): string {
+export function tableOf(rows: readonly ModelCheckRow[]): string {
   const cells = rows.map(({ rule, title, violation }) => [
     rule,
     violation?.wrong ?? 'nothing was found',

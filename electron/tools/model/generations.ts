@@ -1,5 +1,5 @@
-import type { Keeps, Model, Scenario } from './model'
-import type { Step, World } from './search'
+import type { RuleFilter, ProtocolModel, ProtocolScenario } from './model'
+import type { ModelStep, StateSpace } from './search'
 
 const rules = {
   person: 'A person takes over, after seeing that the main computer is off',
@@ -10,37 +10,37 @@ const rules = {
 }
 
 const names = ['Office', 'Foyer'] as const
-type Name = (typeof names)[number]
-const otherThan = (name: Name) => (name === 'Office' ? 'Foyer' : 'Office')
+type ModelComputerName = (typeof names)[number]
+const otherThan = (name: ModelComputerName) => (name === 'Office' ? 'Foyer' : 'Office')
 
-interface Computer {
+interface ModelComputer {
   isOn: boolean
   sells: boolean
   generation: number
   /** Whom it takes for the main computer. */
-  main: Name
+  main: ModelComputerName
   /** Sales, a bit each: those in its node, and those that its till has confirmed. */
   data: number
   journal: number
 }
 
-interface State extends Record<Name, Computer> {
+interface GenerationModelState extends Record<ModelComputerName, ModelComputer> {
   /** Where people last took over. */
-  main: Name
+  main: ModelComputerName
   left: { sales: number; powerCuts: number; takeOvers: number }
   wrong?: string
 }
 
-type Rules = Keeps<keyof typeof rules>
+type Rules = RuleFilter<keyof typeof rules>
 
 /** The cable is out whenever the two do not take the step of meeting. */
-function* stepsOf(name: Name, state: State, keeps: Rules, isTrusted: boolean): Generator<Step<State>> {
+function* stepsOf(name: ModelComputerName, state: GenerationModelState, keeps: Rules, isTrusted: boolean): Generator<ModelStep<GenerationModelState>> {
   const [own, other, { left }] = [state[name], state[otherThan(name)], state]
-  const step = (does: string, change: Partial<Computer>, more?: Partial<State>) => ({
+  const step = (does: string, change: Partial<ModelComputer>, more?: Partial<GenerationModelState>) => ({
     says: `${name} ${does}`,
     after: { ...state, [name]: { ...own, ...change }, ...more },
   })
-  const spent = (what: keyof State['left']) => ({ left: { ...left, [what]: left[what] - 1 } })
+  const spent = (what: keyof GenerationModelState['left']) => ({ left: { ...left, [what]: left[what] - 1 } })
   if (!own.isOn) return yield step('is switched on', { isOn: true })
   if (left.powerCuts > 0) yield step('is switched off', { isOn: false, sells: false }, spent('powerCuts'))
   if (own.main === name && !own.sells && (state.main === name || isTrusted || !keeps('ask')))
@@ -66,8 +66,8 @@ function* stepsOf(name: Name, state: State, keeps: Rules, isTrusted: boolean): G
   }
 }
 
-function scenario(title: string, needs: string[], isTrusted: boolean): Scenario {
-  const worldOf = (keeps: Rules, more = 0): World<State> => {
+function scenario(title: string, needs: string[], isTrusted: boolean): ProtocolScenario {
+  const worldOf = (keeps: Rules, more = 0): StateSpace<GenerationModelState> => {
     const copy = { isOn: true, sells: false, generation: 1, main: 'Office', data: 0, journal: 0 } as const
     const left = { sales: 3 + more, powerCuts: 3 + more, takeOvers: 2 + more }
     return {
@@ -81,7 +81,7 @@ function scenario(title: string, needs: string[], isTrusted: boolean): Scenario 
 }
 
 /** How a venue goes on from one main computer to the next. */
-export const generations: Model = {
+export const generations: ProtocolModel = {
   title: 'The generations',
   rules,
   scenarios: [scenario('two computers fail in turn', Object.keys(rules), false)],

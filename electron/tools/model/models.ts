@@ -1,6 +1,6 @@
 import { generations } from './generations'
-import type { Model } from './model'
+import type { ProtocolModel } from './model'
 import { nodes } from './nodes'
 import { selling } from './selling'
 
-export const models: readonly Model[] = [selling, nodes, generations]
+export const models: readonly ProtocolModel[] = [selling, nodes, generations]

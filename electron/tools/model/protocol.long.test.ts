@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { missed, type Row, tableOf } from './check'
+import { missed, type ModelCheckRow, tableOf } from './check'
 import { keepsAll } from './model'
 import { models } from './models'
 import { search } from './search'
@@ -8,7 +8,7 @@ import { search } from './search'
 const document = readFileSync(new URL('../../../docs/internals/protocol.md', import.meta.url), 'utf8')
 
 describe.each(models)('$title', model => {
-  const rows: Row[] = []
+  const rows: ModelCheckRow[] = []
 
   it.each(model.scenarios)('holds with all rules when $title', ({ worldOf }) => {
     expect(search(worldOf(keepsAll))).toMatchObject({ violation: undefined, complete: true })

@@ -8,9 +8,9 @@
 import { parseArgs } from 'node:util'
 import { seededRandom } from '../../services/demo/venue/random'
 import { missed, tableOf } from './check'
-import { keepsAll, type Model } from './model'
+import { keepsAll, type ProtocolModel } from './model'
 import { models } from './models'
-import { search, type Violation, walk } from './search'
+import { search, type ModelViolation, walk } from './search'
 
 const { values } = parseArgs({
   options: {
@@ -46,7 +46,7 @@ function tell(name: string) {
   sayViolation(violation)
 }
 
-function sayViolation(violation: Violation | undefined) {
+function sayViolation(violation: ModelViolation | undefined) {
   violation?.trace.forEach((step, n) => {
     say(`${String(n + 1).padStart(4)}  ${step}`)
   })
@@ -63,9 +63,9 @@ function run() {
   if (total('wrong') > 0) process.exitCode = 1
 }
 
-function look(model: Model) {
+function look(model: ProtocolModel) {
   const seen = { states: 0, steps: 0, wrong: 0 }
-  const note = (violation: Violation | undefined) => {
+  const note = (violation: ModelViolation | undefined) => {
     if (!violation) return
     seen.wrong++
     sayViolation(violation)

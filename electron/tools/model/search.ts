@@ -1,30 +1,30 @@
 /** One thing that can happen, in words, and the state after it. */
-export interface Step<State> {
+export interface ModelStep<State> {
   says: string
   after: State
 }
 
 /** A state space small enough to search: its first state, its steps, and its safety check. */
-export interface World<State = unknown> {
+export interface StateSpace<State = unknown> {
   first: State
   /** Everything that can happen next. */
-  stepsFrom(state: State): Step<State>[]
+  stepsFrom(state: State): ModelStep<State>[]
   /** What went wrong in the step from `before` to `after`, if anything did. */
   whatIsWrong(after: State, before: State): string | undefined
   /** A short name for a state: equal states have equal names, different ones different. */
   nameOf(state: State): string
 }
 
-export interface Violation {
+export interface ModelViolation {
   wrong: string
   /** What happened, step by step. */
   trace: string[]
 }
 
-export interface Found {
+export interface ModelSearchResult {
   /** Different states that were seen. */
   states: number
-  violation: Violation | undefined
+  violation: ModelViolation | undefined
   /** Whether every state within the bounds was seen. */
   complete: boolean
 }
@@ -33,7 +33,7 @@ export interface Found {
  * Looks at every state that can be reached, the nearest first, so that the first violation has the shortest trace.
  * Ends at a violation, when nothing new can be reached, or after `maxStates`.
  */
-export function search<State>(world: World<State>, maxStates = Number.POSITIVE_INFINITY): Found {
+export function search<State>(world: StateSpace<State>, maxStates = Number.POSITIVE_INFINITY): ModelSearchResult {
   const seen = new Set([world.nameOf(world.first)])
   /** How each state was first reached, in the order of `seen`. */
   const reachedBy: { says: string; from: number }[] = [{ says: '', from: -1 }]
@@ -68,9 +68,9 @@ function traceTo(reachedBy: readonly { says: string; from: number }[], last: num
 
 /** Takes random steps until no step is possible or a property is violated. */
 export function walk<State>(
-  world: World<State>,
+  world: StateSpace<State>,
   random: () => number,
-): { steps: number; violation: Violation | undefined } {
+): { steps: number; violation: ModelViolation | undefined } {
   const trace: string[] = []
   let state = world.first
   for (;;) {

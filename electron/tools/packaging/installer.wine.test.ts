@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, it, vi } from 'vitest'
 import { readAccess } from '../../cluster/data-folder'
-import type { Orders } from '../../cluster/node-agent/orders'
+import type { AgentCommands } from '../../cluster/node-agent/orders'
 import { readRecord } from '../../cluster/node-agent/record'
 import { callAt } from '../../platform/processes/control'
 import { patiently } from '../testing/packages/user'
@@ -64,7 +64,7 @@ describeOnWindows('the installer’s own logic, around the contents of the zip',
   async function keeper() {
     const folder = join(windows.path(dataDir), (await readAccess(windows.path(dataDir)))?.keeper ?? '')
     const { pid, control } = JSON.parse(await readFile(join(folder, 'run.json'), 'utf8'))
-    return { folder, pid, line: await callAt<Orders>(control) }
+    return { folder, pid, line: await callAt<AgentCommands>(control) }
   }
 
   beforeAll(async () => {

@@ -10,7 +10,7 @@ import { makeInstaller } from './installers'
 import { layOutLinux, makeTarball } from './linux'
 import { layOutWindows, makeZip } from './windows'
 
-export interface Kind {
+export interface PackageKind {
   fileName: string
   /** The systems that can make it. */
   madeOn: NodeJS.Platform[]
@@ -25,7 +25,7 @@ export interface Kind {
  * The packages, in the order in which they are made. Those of one system share a laid-out folder in `work`.
  * @param allowsAnyElectron the Linux packages may get another Electron than the one that we ship
  */
-export function kindsIn(work: string, allowsAnyElectron: boolean): Record<string, Kind> {
+export function kindsIn(work: string, allowsAnyElectron: boolean): Record<string, PackageKind> {
   const laidOut = (system: string, layOut: (folder: string) => Promise<void>) => {
     const folder = join(work, system, programName)
     let done: Promise<string> | undefined

@@ -6,7 +6,7 @@ import { version } from '../../../package.json'
 import { sha256Of } from '../../platform/files/sha256'
 import { type Release, releaseFileName } from '../../platform/installation/release'
 import { inProject } from './application'
-import { type Kind, kindsIn } from './kinds'
+import { type PackageKind, kindsIn } from './kinds'
 
 const args = process.argv.slice(2)
 const isForTests = args.includes('--for-tests')
@@ -14,7 +14,7 @@ const asked = args.filter(arg => arg !== '--for-tests')
 const dist = isForTests ? 'dist/for-tests' : 'dist'
 const systems: Record<string, string> = { linux: 'Linux', win32: 'Windows', darwin: 'macOS' }
 
-async function make({ fileName, madeOn, make }: Kind) {
+async function make({ fileName, madeOn, make }: PackageKind) {
   if (!madeOn.includes(process.platform))
     throw new Error(`It can only be made on ${madeOn.map(each => systems[each]).join(' or ')}.`)
   const name = isForTests ? `for-tests-${fileName}` : fileName
@@ -27,7 +27,7 @@ async function make({ fileName, madeOn, make }: Kind) {
 }
 
 /** Makes what it can, and ends with a line for each package. @returns whether all that this computer owes was made */
-async function makeAll(kinds: Record<string, Kind>): Promise<boolean> {
+async function makeAll(kinds: Record<string, PackageKind>): Promise<boolean> {
   const archives: Release['archives'] = {}
   const sums: string[] = []
   const lines: string[] = []

@@ -3,7 +3,7 @@ import { WebSocket } from 'ws'
 import type { ApiTask } from '#shared/api/api-keys'
 import { errorCodesOf } from '#shared/api/http/error-codes'
 import { apiOperations } from '#shared/api/http/index'
-import type { News } from '#shared/api/http/programme'
+import type { ProgrammeUpdate } from '#shared/api/http/programme'
 import { apiPrefix } from '#shared/api/venue-server'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
@@ -58,7 +58,7 @@ export async function subscribe(api: string, { secret }: { secret: string }, pat
   await once(socket, 'open')
   return {
     socket,
-    next: async (): Promise<News> => JSON.parse(String((await messages.next()).value[0])),
+    next: async (): Promise<ProgrammeUpdate> => JSON.parse(String((await messages.next()).value[0])),
   }
 }
 

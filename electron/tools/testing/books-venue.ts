@@ -20,12 +20,12 @@ export const placesOf = ({ lines }: Order, count = 1) =>
   lines.slice(0, count).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
 export const card = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
 
-type Read = (name: ReportName, day: number) => ReturnType<typeof readReport>
+type ReportReader = (name: ReportName, day: number) => ReturnType<typeof readReport>
 type BooksVenue = Awaited<ReturnType<typeof startDrawerVenue>> & {
   page: TerminalClient
   days: string[]
   schedule(id: string, day: number): Promise<unknown>
-  books<T>(work: (read: Read) => Promise<T>): Promise<T>
+  books<T>(work: (read: ReportReader) => Promise<T>): Promise<T>
   /** For each of these days, the sum booked on each account, with its tax rate if it has one. */
   booked(...days: number[]): Promise<Record<string, number>[]>
   /** For each of these days: tickets, gift cards, deposits and money due back. */
@@ -67,7 +67,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenu
   await drawersWhen(page, now => now.rules.isRequired === needsShifts)
 
   /** Reads a copy that is built anew, as for a venue that has just updated. */
-  const books = <T>(work: (read: Read) => Promise<T>) =>
+  const books = <T>(work: (read: ReportReader) => Promise<T>) =>
     withCopyNow(keys, quietLog, ({ store }) =>
       work((name, n) =>
         readReport(store, name, { from: days[n] ?? '', until: days[n] ?? '', currency: 'EUR' }),

@@ -3,14 +3,14 @@ import { runCli } from '../../hosts/cli/run'
 import { checkoutCommands } from '../checkout-commands'
 
 /** What a command answered: its status, and the lines of both streams. */
-export interface Answer {
+export interface CliResult {
   status: number
   out: string[]
   err: string[]
 }
 
 /** Runs a command in this process, as `npm run cli -- …args` would. */
-export async function answerOf(args: readonly string[], stop = new AbortController()): Promise<Answer> {
+export async function answerOf(args: readonly string[], stop = new AbortController()): Promise<CliResult> {
   const out: string[] = []
   const err: string[] = []
   const io = { out: (line: string) => void out.push(line), err: (line: string) => void err.push(line) }

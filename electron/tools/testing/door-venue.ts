@@ -11,7 +11,7 @@ import type { TestTerminal } from './terminal'
 import { smallVenue } from './venue'
 import { venueForEachTest } from './venue-for-each-test'
 
-export type Sold = { orderId: string }
+export type DoorTestSale = { orderId: string }
 
 /** For each test of the calling file, the small venue an hour before its performance, with a till that can open doors. */
 export function doorVenueForEachTest(take: (till: TestTerminal, signer: Signer) => void) {
@@ -28,17 +28,17 @@ export function doorVenueForEachTest(take: (till: TestTerminal, signer: Signer) 
   })
 
   const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
-  const codeOf = ({ orderId }: Sold, slot: number, issue = 1, by = signer) =>
+  const codeOf = ({ orderId }: DoorTestSale, slot: number, issue = 1, by = signer) =>
     by.sign({ ...place(slot), orderId, issue })
-  const step = ({ orderId }: Sold) => ({ orderId, operationId: newId() })
-  const refund = (sold: Sold, slot: number) =>
+  const step = ({ orderId }: DoorTestSale) => ({ orderId, operationId: newId() })
+  const refund = (sold: DoorTestSale, slot: number) =>
     till.selling.refund(till.seller, {
       ...step(sold),
       places: [place(slot)],
       amountMinor: 40_00,
       to: { method: 'cash' },
     })
-  const reprint = (sold: Sold, slot: number) =>
+  const reprint = (sold: DoorTestSale, slot: number) =>
     till.selling.reissue(till.seller, { ...step(sold), places: [place(slot)] })
   const entries = async () => (await venue.all('entry:')).map(kv => keyspace.entry.read(kv).passages)
   const resultOf = async (door: TestDoor, ...scan: Parameters<TestDoor['scan']>) =>

@@ -10,7 +10,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { createSigner, newPrivateKey, type Signer } from '../../services/codes'
 import { openDoor } from '../../services/door'
-import { type FollowOptions, followCluster } from '../../services/door/follow'
+import { type DoorFollowOptions, followCluster } from '../../services/door/follow'
 import { createLink } from '../../services/door/link'
 import { found } from '../../terminal/edit-record'
 import { Running } from '../../terminal/running'
@@ -19,7 +19,7 @@ export type TestDoor = Awaited<ReturnType<typeof startDoor>>
 
 /** An open door with its list read, on a terminal without screens. Its background jobs have not begun. */
 export async function startDoor(
-  terminal: Omit<FollowOptions, 'door'> & { waitMs?: number },
+  terminal: Omit<DoorFollowOptions, 'door'> & { waitMs?: number },
   choice: Partial<DoorChoice>,
 ) {
   const ownDir = await mkdtemp(join(tmpdir(), 'box-office-door-'))

@@ -2,11 +2,11 @@ import { expect } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { DrawersState } from '#shared/drawers/contract'
-import { type Draft, draftOf, lineOf } from '#shared/drawers/settlement'
+import { type SettlementDraft, draftOf, lineOf } from '#shared/drawers/settlement'
 import { markOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { statementIn, statementQuestion } from '#shared/drawers/statement'
-import type { Terms } from '#shared/drawers/terms'
+import type { SettlementTerms } from '#shared/drawers/terms'
 import { auditKeyspace } from '../../checks/audit/audit-keyspace'
 import { type Clock, systemClock } from '../../platform/clock'
 import { startApp, type TestApp } from './app'
@@ -117,7 +117,7 @@ export async function closeWith(page: TerminalClient, shift: ShiftMark, countedM
 export async function settlementAt(
   { reports }: TerminalClient,
   tickets: number,
-  agreed: Partial<Terms> = {},
+  agreed: Partial<SettlementTerms> = {},
 ) {
   const filter = { from: '2026-01-01', until: '2026-01-01' }
   const read = async () => {
@@ -129,6 +129,6 @@ export async function settlementAt(
   const [figures] = (await reports.read([statementQuestion(eventIds, 'EUR')])).map(statementIn)
   const terms = { shareBasisPoints: 33_33, ...agreed }
   const { settlements, last } = await reports.settlements({})
-  const seen = draftOf(settlements, { eventIds, currency: 'EUR', now: [], ...figures, last }, terms) as Draft
+  const seen = draftOf(settlements, { eventIds, currency: 'EUR', now: [], ...figures, last }, terms) as SettlementDraft
   return { operationId: newId(), eventIds, seen, paidBy: 'cash' as const }
 }

@@ -3,7 +3,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net'
 import { drawPorts } from '../../cluster/etcd/local/ports'
 
 /** `requests`: from the client to the server; `answers`: the other way. */
-export type Direction = 'requests' | 'answers'
+export type TrafficDirection = 'requests' | 'answers'
 
 export interface FaultProxy extends AsyncDisposable {
   /** Where clients connect to instead of the target, in the target's form: `http://127.0.0.1:port`. */
@@ -11,7 +11,7 @@ export interface FaultProxy extends AsyncDisposable {
   /** Breaks all open connections; new ones are accepted. */
   cut(): void
   /** Passes nothing on, keeps everything: bytes wait until `resume`. */
-  stall(...directions: Direction[]): void
+  stall(...directions: TrafficDirection[]): void
   /** Stalls requests at the first bytes that match, which it keeps back too. Resolves then. */
   stallAt(text: RegExp): Promise<void>
   /** Refuses new connections; open ones go on. */
@@ -25,7 +25,7 @@ export interface FaultProxy extends AsyncDisposable {
   close(): Promise<void>
 }
 
-interface Pair {
+interface SocketPair {
   client: Socket
   target: Socket
   lostBytes: boolean
@@ -36,14 +36,14 @@ interface Pair {
 /** A TCP proxy on the loopback that misbehaves when told to. */
 export async function startFaultProxy(target: string): Promise<FaultProxy> {
   const { hostname, port: targetPort, protocol } = new URL(target)
-  const pairs = new Set<Pair>()
-  const stalled = new Set<Direction>()
+  const pairs = new Set<SocketPair>()
+  const stalled = new Set<TrafficDirection>()
   let dropping = false
   let delayMs = 0
   let awaited: { text: RegExp; resolve(): void } | undefined
 
   const accept = (client: Socket) => {
-    const pair: Pair = {
+    const pair: SocketPair = {
       client,
       target: connect(Number(targetPort), hostname),
       lostBytes: false,
@@ -82,7 +82,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
   }
 
   /** Whichever timer comes first passes on the oldest bytes: they keep their order when the delay changes. */
-  const passLater = ({ client, target: server, delayed }: Pair, bytes: Buffer) => {
+  const passLater = ({ client, target: server, delayed }: SocketPair, bytes: Buffer) => {
     delayed.push(bytes)
     setTimeout(() => {
       const oldest = delayed.shift()
@@ -90,7 +90,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
     }, delayMs)
   }
 
-  const hold = ({ client, target: server }: Pair) => {
+  const hold = ({ client, target: server }: SocketPair) => {
     if (stalled.has('requests')) client.pause()
     else client.resume()
     if (stalled.has('answers')) server.pause()
@@ -100,7 +100,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
   // The system would lend a port of its own choice to an outgoing connection while the proxy refuses.
   const [port = 0] = await drawPorts(1)
   let server = await listen(accept, port)
-  const cut = (chosen: (pair: Pair) => boolean = () => true) => {
+  const cut = (chosen: (pair: SocketPair) => boolean = () => true) => {
     for (const pair of [...pairs].filter(chosen)) {
       // A socket that is already closing its side cannot be reset: Node then keeps its handle, and the process, for ever.
       if (pair.client.writableEnded) pair.client.destroy()

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import { expect, vi } from 'vitest'
-import type { Visit } from '#shared/audience/contract'
+import type { KioskVisit } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { openPage } from '../../application/router/page'
 import { auditKeyspace } from '../../checks/audit/audit-keyspace'
 import type { Connection } from '../../cluster/etcd/model'
@@ -20,26 +20,26 @@ import { openSmallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
 
 /** One connection of the audience. `page` has all procedures of the contract. */
-export interface Guest {
+export interface TestKiosk {
   page: TerminalClient
   window: TerminalClient['audience']
   hangUp(): void
 }
 
-export interface Foyer {
+export interface TestFoyer {
   keys: Connection
   printer: FakePrinter
   device: FakeCardTerminal
   readonly staff: TerminalClient
   /** Lets time pass on the till's clock. */
   pass(ms: number): void
-  guest(origin?: Origin): Guest
+  guest(origin?: Origin): TestKiosk
   restart(): Promise<void>
   [Symbol.asyncDispose](): Promise<void>
 }
 
 /** A till in the small venue with a printer and a card terminal, and pages of guests. It is audited at the end. */
-export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown>): Promise<Foyer> {
+export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown>): Promise<TestFoyer> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   await openSmallVenue(keys, 20)
@@ -118,13 +118,13 @@ function hurriedClock() {
 }
 
 /** The id of the order that a new basket with these places becomes. */
-export async function chosen({ window }: Guest, wanted: Wanted[]): Promise<{ orderId: string }> {
+export async function chosen({ window }: TestKiosk, wanted: PlaceSelection[]): Promise<{ orderId: string }> {
   const { basket } = await window.choose({ wanted })
   return { orderId: basket?.orderId ?? '' }
 }
 
 /** The first state of a visit for which `is` holds. */
-export async function visitWhen({ window }: Guest, is: (visit: Visit) => unknown): Promise<Visit> {
+export async function visitWhen({ window }: TestKiosk, is: (visit: KioskVisit) => unknown): Promise<KioskVisit> {
   for await (const visit of await window.visit()) if (is(visit)) return visit
   throw new Error('the feed ended')
 }

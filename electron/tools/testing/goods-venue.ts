@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
-import type { Article } from '#shared/codes/goods-contract'
+import type { MerchandiseItem } from '#shared/codes/goods-contract'
 import type { TerminalClient } from '#shared/contract/index'
-import type { Section } from '#shared/drawers/report'
+import type { ShiftReportSection } from '#shared/drawers/report'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order } from '#shared/orders/order'
 import { put } from '../../cluster/etcd/txn'
@@ -9,7 +9,7 @@ import { keyspace } from '../../data/keyspace'
 import { type DrawerTill, openShift, startDrawerVenue } from './drawer-venue'
 import { newSale, seats } from './terminal'
 
-export const programme: Article = {
+export const programme: MerchandiseItem = {
   articleId: 'programme',
   name: 'Programme',
   priceMinor: 4_50,
@@ -31,7 +31,7 @@ type GoodsVenue = Awaited<ReturnType<typeof startDrawerVenue>> &
   Omit<DrawerTill, 'app'> & {
     shift: ShiftMark
     /** The figures so far of a shift; by default, of the first. */
-    figures(shift?: ShiftMark): Promise<Section | undefined>
+    figures(shift?: ShiftMark): Promise<ShiftReportSection | undefined>
   }
 
 /** A venue that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */

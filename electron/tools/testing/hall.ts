@@ -8,7 +8,7 @@ const dayMs = 86_400_000
 const venueId = 'house'
 
 /** A hall of numbered seats: every row has the same blocks with aisles between them. */
-export interface HallPlan {
+export interface TestHallOptions {
   eventId: string
   rows: number
   /** Seats of each block of a row. */
@@ -21,7 +21,7 @@ export interface HallPlan {
 export const hallTicket = { areaId: 'stalls', ticketType: 'stalls', priceMinor: 30_00 }
 
 /** Puts a hall on sale, in one transaction. @returns its revision. */
-export async function openHall(connection: Connection, plan: HallPlan): Promise<number> {
+export async function openHall(connection: Connection, plan: TestHallOptions): Promise<number> {
   const { eventId } = plan
   const { areaId, ticketType: type, priceMinor } = hallTicket
   const rows = hallRows(plan)
@@ -96,7 +96,7 @@ export const bestOf = (
   ...more,
 })
 
-function hallRows({ rows, blocks, change }: HallPlan) {
+function hallRows({ rows, blocks, change }: TestHallOptions) {
   let slot = 0
   return Array.from({ length: rows }, (_, y) => {
     let x = 0

@@ -3,11 +3,11 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { PlanVersionId } from '#shared/events/event'
 import type { HallPlan } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'
-import type { Halls } from '../../services/halls/service'
+import type { HallService } from '../../services/halls/service'
 
 /** Publishes `plan` as the next version of a layout, and creates the hall and the layout if they are new. */
 export async function publishPlan(
-  halls: Halls,
+  halls: HallService,
   plan: HallPlan,
   { hallId = 'main', layoutId = 'usual', username = 'marta' } = {},
 ): Promise<PlanVersionId> {

@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { z } from 'zod'
 import { newId } from '#shared/base/ids'
 import type { MailServer } from '#shared/mail/mail'
-import type { SecretKeeper } from '../../cluster/data-folder'
+import type { SecretStore } from '../../cluster/data-folder'
 import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { createReplica } from '../../data/replica'
 import { type Clock, instantOf } from '../../platform/clock'
-import { type Letter, mailKind, type NewMail } from '../../services/mail/outbox'
+import { type EmailContent, mailKind, type NewMail } from '../../services/mail/outbox'
 import { createMail } from '../../services/mail/service'
 import { createAuditLog } from '../../terminal/audit-log'
 import { raiseFormatVersion } from '../../terminal/raise-format-version'
@@ -42,15 +42,15 @@ function standingClock(): Clock & { pass(ms: number): void } {
   }
 }
 
-interface TillOptions {
+interface MailTillOptions {
   /** For a till that starts again. */
   terminalId?: string
-  secrets?: SecretKeeper
-  letter?: Partial<Letter>
+  secrets?: SecretStore
+  letter?: Partial<EmailContent>
   silenceMs?: number
   /** Changes the connection that the mail service uses. */
   through?(connection: Connection): Connection
-  attachments?: Letter['attachments']
+  attachments?: EmailContent['attachments']
 }
 
 type NoteOptions = Pick<NewMail<string>, 'notAfter' | 'neededBy' | 'terminalId'> & {
@@ -82,7 +82,7 @@ export async function openMailVenue() {
     secrets,
     letter,
     ...more
-  }: TillOptions = {}) {
+  }: MailTillOptions = {}) {
     const { terminalId = `T0${stops.length + 1}` } = more
     const ownDir = join(folder, terminalId)
     await mkdir(ownDir, { recursive: true })

@@ -15,16 +15,16 @@ import { type VenueOfTest, venueForEachTest } from './venue-for-each-test'
 export const eventId = 'hamlet'
 export const ticketMinor = adultPrice.priceMinor
 
-type Change = (seat: PlanSeat) => Partial<PlanSeat> | null | undefined
+type SeatTransform = (seat: PlanSeat) => Partial<PlanSeat> | null | undefined
 /** Ten seats a row: the slots of row 1 are 0 to 9. */
-export const grid = (change?: Change, rows = 4) => gridPlan({ rows, seats: 10, ...(change && { change }) })
+export const grid = (change?: SeatTransform, rows = 4) => gridPlan({ rows, seats: 10, ...(change && { change }) })
 export const rowOf = ({ seatId }: PlanSeat) => Number(seatId.split('-')[1])
 export const withoutRows =
-  (last: number): Change =>
+  (last: number): SeatTransform =>
   seat =>
     rowOf(seat) <= last ? null : undefined
 export const only =
-  (changes: Record<string, Partial<PlanSeat> | null>): Change =>
+  (changes: Record<string, Partial<PlanSeat> | null>): SeatTransform =>
   seat =>
     changes[seat.seatId]
 export const at = (slot: number) => ({ eventId, areaId: 's1', slot })

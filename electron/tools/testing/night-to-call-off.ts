@@ -7,7 +7,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { readEvent } from '../../services/cancelling/parts'
 import { readOrder } from '../../services/orders'
-import { type HallPlan, hallTicket, openHall } from './hall'
+import { type TestHallOptions, hallTicket, openHall } from './hall'
 import { cash, newSale, type TestTerminal } from './terminal'
 import { venueForEachTest } from './venue-for-each-test'
 
@@ -67,7 +67,7 @@ export function nightToCallOff(take: (till: TestTerminal) => void) {
     await till.caughtUp()
   }
 
-  async function otherDate(plan: Partial<HallPlan> = {}, adultMinor = priceMinor) {
+  async function otherDate(plan: Partial<TestHallOptions> = {}, adultMinor = priceMinor) {
     await openHall(venue.keys, { eventId: toEventId, rows: 2, blocks: [6], ...plan })
     await till.events.setPrice(till.seller, {
       eventId: toEventId,

@@ -13,7 +13,7 @@ import { newsLetter } from '../../services/notifications/letter'
 import { createNotifier } from '../../services/notifications/notifier'
 import { createNotifications } from '../../services/notifications/service'
 import type { SilentTillsOptions } from '../../services/notifications/silent-tills'
-import type { Printing } from '../../services/notifications/troubles'
+import type { PrinterMonitor } from '../../services/notifications/troubles'
 import { quietLog as log } from './log'
 import { cash, newSale, seats, type TestTerminal } from './terminal'
 import { smallVenue } from './venue'
@@ -23,7 +23,7 @@ const noPrinter = { state: 'none', system: 'linux', paperLow: false } as const
 
 interface NotifierRequest extends Pick<SilentTillsOptions, 'shutOut'> {
   connection?: Connection
-  paper?: Printing
+  paper?: PrinterMonitor
   /** Default: it looks only when the test says so. */
   hasTimers?: boolean
 }

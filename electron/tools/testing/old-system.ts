@@ -1,7 +1,7 @@
 import { seededRandom } from '../../services/demo/venue/random'
 
 /** One row of the list. In row 0, its tickets stand. */
-interface Booking {
+interface OldSystemBooking {
   event: string
   row: number
   seats: number[]
@@ -13,11 +13,11 @@ interface Booking {
   isCancelled?: boolean
 }
 
-interface Order {
+interface OldSystemOrder {
   number: string
   name: string
   isPaid: boolean
-  bookings: Booking[]
+  bookings: OldSystemBooking[]
 }
 
 const standing = { event: 'A Recital', row: 0, seats: [] }
@@ -26,23 +26,23 @@ const [rows, seatsInRow] = [3, 6]
 const surnames = 'Abel Brandt Carter Dunn Eder Falk Gill Hahn Ives Jung'.split(' ')
 const headings = 'Order,Name,Event,Section,Row,Seats,Qty,Price each,Barcodes,Status'
 
-const placesOf = ({ event, row, seats }: Booking) => seats.map(seat => `${event} ${row} ${seat}`)
-const whereIs = ({ event, row }: Booking) => [event, row ? 'Stalls' : 'Floor', row || '']
-const validOf = ({ bookings }: Order) => bookings.filter(booking => !booking.isCancelled)
-const stateOf = ({ isPaid }: Order) => (isPaid ? 'paid' : 'unpaid')
+const placesOf = ({ event, row, seats }: OldSystemBooking) => seats.map(seat => `${event} ${row} ${seat}`)
+const whereIs = ({ event, row }: OldSystemBooking) => [event, row ? 'Stalls' : 'Floor', row || '']
+const validOf = ({ bookings }: OldSystemOrder) => bookings.filter(booking => !booking.isCancelled)
+const stateOf = ({ isPaid }: OldSystemOrder) => (isPaid ? 'paid' : 'unpaid')
 
 /** Another ticketing system that goes on selling and changing its orders at random, for up to four files. */
 export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
   const { below, pick } = seededRandom('old system', seed)
   const hasNumbers = below(4) > 0 || needsNumbers
   const codeKinds = pick([['none'], ['each'], ['party'], ['none', 'each', 'party']] as const)
-  const orders: Order[] = []
+  const orders: OldSystemOrder[] = []
   let lastCode = 770_000
   const nextCode = () => String(++lastCode)
   /** The seats of the last file. Only a new order gets one that another has left, so that no two orders swap. */
   let listed: string[] = []
 
-  function place(booking: Booking, event: string, isNew = false): void {
+  function place(booking: OldSystemBooking, event: string, isNew = false): void {
     const others = orders.flatMap(validOf).filter(other => other !== booking)
     const taken = [
       ...others.flatMap(placesOf),
@@ -62,7 +62,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
     )
   }
 
-  function book(order: Order, isNew: boolean): void {
+  function book(order: OldSystemOrder, isNew: boolean): void {
     const count = 1 + below(3)
     const codes = Array.from({ length: { none: 0, each: count, party: 1 }[pick(codeKinds)] }, nextCode)
     const booking = { ...standing, count, price: pick([10, 15, 20]), codes, isParty: codes.length < count }
@@ -82,7 +82,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
     for (let left = 1 + Number(below(3) === 0); left > 0; left--) book(order, true)
   }
 
-  function lessen(booking: Booking): void {
+  function lessen(booking: OldSystemBooking): void {
     if (booking.count === 1) return
     const gone = below(booking.count)
     if (!booking.isParty) booking.codes.splice(gone, 1)
@@ -90,7 +90,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
     booking.count--
   }
 
-  const changes: ((booking: Booking, order: Order) => unknown)[] = [
+  const changes: ((booking: OldSystemBooking, order: OldSystemOrder) => unknown)[] = [
     booking => place(booking, booking.event),
     booking => hasNumbers && place(booking, pick(events)),
     booking => booking.price++,
@@ -102,7 +102,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       hasNumbers && validOf(order).length > 1 && order.bookings.splice(order.bookings.indexOf(booking), 1),
   ]
 
-  const rowOf = (order: Order, booking: Booking) =>
+  const rowOf = (order: OldSystemOrder, booking: OldSystemBooking) =>
     [
       order.number,
       order.name,
@@ -114,7 +114,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       booking.isCancelled ? 'cancelled' : stateOf(order),
     ].join()
 
-  const ticketsOf = (order: Order, booking: Booking) =>
+  const ticketsOf = (order: OldSystemOrder, booking: OldSystemBooking) =>
     Array.from({ length: booking.count }, (_, n) =>
       [
         order.name,

@@ -8,7 +8,7 @@ import { RPCLink as SocketLink } from '@orpc/client/websocket'
 import { createRouterClient } from '@orpc/server'
 import pino from 'pino'
 import { WebSocket, WebSocketServer } from 'ws'
-import { MESSAGE_BYTES_MAX, type Pages, servePages } from '../../application/router/serve'
+import { MESSAGE_BYTES_MAX, type PageRouter, servePages } from '../../application/router/serve'
 import { type MainPort, overMessagePort } from '../../application/router/serve-message-port'
 import { overWebSocket } from '../../application/router/serve-web-socket'
 import { ecsOptions } from '../../platform/logging/ecs'
@@ -16,12 +16,12 @@ import { ecsOptions } from '../../platform/logging/ecs'
 /** One page's connection to a router. Without a transport it has no `wire`. */
 export interface PageConnection<Client> {
   client: Client
-  wire?: Wire
+  wire?: TestSocket
   close(): Promise<void>
 }
 
 /** Raw access to the transport, bypassing the client. */
-export interface Wire {
+export interface TestSocket {
   send(message: string | Uint8Array): void
   /** Sends a message as it is; resolves with the next one that comes. */
   ask(message: string): Promise<unknown>
@@ -33,13 +33,13 @@ export interface Wire {
   logged(): string
 }
 
-export type Connect = <Client>(pages: Pages) => Promise<PageConnection<Client>>
+export type Connect = <Client>(pages: PageRouter) => Promise<PageConnection<Client>>
 
 const clientOver = <Client>(link: ClientLink<Record<never, never>>) =>
   createORPCClient(link as never) as Client
 
 /** Calls the router directly: the reference that the transports are compared with. */
-const memory: Connect = async <Client>(pages: Pages) => {
+const memory: Connect = async <Client>(pages: PageRouter) => {
   const context = pages.openPage(() => {})
   const client = createRouterClient(pages.router, { context }) as Client
   return { client, close: async () => context.close() }
@@ -55,14 +55,14 @@ const asMainPort = (port: MessagePort): MainPort => ({
   close: () => port.close(),
 })
 
-const messagePort: Connect = async <Client>(pages: Pages) => {
+const messagePort: Connect = async <Client>(pages: PageRouter) => {
   const { serve, logged } = serving(pages)
   const { port1: pageSide, port2: routerSide } = new MessageChannel()
   serve(overMessagePort(asMainPort(routerSide)))
   const ended = once(pageSide, 'close')
   const client = clientOver<Client>(new PortLink({ port: pageSide }))
   pageSide.start()
-  const wire: Wire = {
+  const wire: TestSocket = {
     send: message => pageSide.postMessage(message),
     async ask(message) {
       const answer = once(pageSide, 'message')
@@ -83,7 +83,7 @@ const messagePort: Connect = async <Client>(pages: Pages) => {
   }
 }
 
-const webSocket: Connect = async <Client>(pages: Pages) => {
+const webSocket: Connect = async <Client>(pages: PageRouter) => {
   const { serve, logged } = serving(pages)
   const server = createServer()
   const sockets = new WebSocketServer({ server, maxPayload: MESSAGE_BYTES_MAX })
@@ -98,7 +98,7 @@ const webSocket: Connect = async <Client>(pages: Pages) => {
   socket.binaryType = 'arraybuffer'
   const ended = once(socket, 'close')
   await once(socket, 'open')
-  const wire: Wire = {
+  const wire: TestSocket = {
     send: message => socket.send(message),
     async ask(message) {
       const answer = once(socket, 'message')
@@ -127,7 +127,7 @@ export const everyTransport: readonly [name: string, connect: Connect][] = [
   ['a web socket', webSocket],
 ]
 
-function serving(pages: Pages) {
+function serving(pages: PageRouter) {
   let text = ''
   const log = pino(ecsOptions({ name: 'test', version: '0' }, 'info'), { write: line => (text += line) })
   return { serve: servePages(pages, log), logged: () => text }

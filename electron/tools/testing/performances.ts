@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { NewPrice } from '#shared/events/make-events'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import type { NewEvent } from '../../services/events/making'
 
 const loadedAt = Date.now()
@@ -45,6 +45,6 @@ export const newPerformance = (eventId: string, change: Partial<NewEvent>, start
 })
 
 /** One seat of the first section of such a performance, for an adult. */
-export const seatOf = (eventId: string, slot: number): Wanted[] => [
+export const seatOf = (eventId: string, slot: number): PlaceSelection[] => [
   { pick: 'slot', eventId, areaId: 's1', slot, ticketType: 'front', priceType: 'adult' },
 ]

@@ -1,12 +1,12 @@
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import type { PaperDesk } from '#shared/paper/contract'
+import type { PrintStatus } from '#shared/paper/contract'
 import type { PrinterSettings } from '#shared/paper/printer'
 import { keyspace } from '../../data/keyspace'
 import { type Clock, systemClock } from '../../platform/clock'
 import { verifyTicket } from '../../services/codes/tickets/signature'
 import { startApp, type TestApp } from './app'
-import { type FakePrinter, type Make, type Sheet, startFakePrinter } from './fake-printer'
+import { type FakePrinter, type Make, type FakePrintout, startFakePrinter } from './fake-printer'
 import { cash, newSale, seats } from './terminal'
 import { openSmallVenue, smallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
@@ -59,11 +59,11 @@ export async function startPrintingTill(
 }
 
 /** The first state of the desk for which `is` holds. */
-export async function until(page: TerminalClient, is: (desk: PaperDesk) => boolean): Promise<PaperDesk> {
+export async function until(page: TerminalClient, is: (desk: PrintStatus) => boolean): Promise<PrintStatus> {
   for await (const { value } of await page.paper.jobs({})) if (is(value)) return value
   throw new Error('the feed ended')
 }
-export const jobIs = (state: string) => (desk: PaperDesk) => desk.jobs[0]?.state === state
+export const jobIs = (state: string) => (desk: PrintStatus) => desk.jobs[0]?.state === state
 
 export async function sellSeats(page: TerminalClient, ...slots: number[]) {
   const sale = newSale()
@@ -72,7 +72,7 @@ export async function sellSeats(page: TerminalClient, ...slots: number[]) {
 }
 
 /** Row and seat as printed on a ticket of the small house: `A 4`. */
-export const seatOn = ({ lines }: Sheet): string | undefined =>
+export const seatOn = ({ lines }: FakePrintout): string | undefined =>
   lines.map(line => line.trim().replace(/ +/, ' ')).find(line => /^[AB] \d+$/.test(line))
 
 /** What a door knows: the public keys in the terminals' permanent records, and nothing else. */

@@ -13,7 +13,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { formatVersions } from '../../data/keyspace/format-versions'
 import type { Random } from '../../services/demo/venue/random'
-import type { Tender } from '../../services/selling/changes'
+import type { CollectionTender } from '../../services/selling/changes'
 import { placeOf } from '../../services/selling/changes/refunds'
 import { newSale, type TestTerminal } from './terminal'
 
@@ -104,7 +104,7 @@ async function holdSome({ selling, seller }: TestTerminal, random: Random, curre
   return { ...ids, lines: (await selling.hold(seller, { ...ids, wanted })).stored.lines }
 }
 
-function tenders(random: Random, dueMinor: number, code: string): Exclude<Tender, { method: 'transfer' }>[] {
+function tenders(random: Random, dueMinor: number, code: string): Exclude<CollectionTender, { method: 'transfer' }>[] {
   const part = random.pick([0, 0, random.below(dueMinor + 1)])
   const other = random.pick([{ method: 'card' }, { method: 'gift', code }] as const)
   const cash = { method: 'cash' as const, amountMinor: dueMinor - part, tenderedMinor: 1_000_00 }

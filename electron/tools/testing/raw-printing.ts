@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers'
 import { expect, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import type { PaperJob } from '#shared/paper/contract'
+import type { PrintJobStatus } from '#shared/paper/contract'
 import type { PrinterAddress } from '#shared/paper/printer'
 import { drawerPulse, mark } from '../../services/paper/printer/commands'
 import { startFakePrinter } from './fake-printer'
@@ -21,8 +21,8 @@ export const openDrawer = async (page: TerminalClient) =>
   (await page.paper.openDrawer({ operationId: newId(), reason: 'Change' })).outcome
 
 /** Waits for a job that has all these values. */
-export async function jobWith(page: TerminalClient, wanted: Partial<PaperJob>): Promise<PaperJob> {
-  const matches = (job: PaperJob) => Object.entries(wanted).every(([field, value]) => job[field] === value)
+export async function jobWith(page: TerminalClient, wanted: Partial<PrintJobStatus>): Promise<PrintJobStatus> {
+  const matches = (job: PrintJobStatus) => Object.entries(wanted).every(([field, value]) => job[field] === value)
   return vi.waitFor(async () => {
     const { jobs } = await until(page, () => true)
     return jobs.find(matches) ?? expect.fail(`No job has ${JSON.stringify(wanted)}: ${JSON.stringify(jobs)}`)

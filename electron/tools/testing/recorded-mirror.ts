@@ -1,4 +1,4 @@
-import type { Change, Connection, KeyValue } from '../../cluster/etcd/model'
+import type { KeyValueChange, Connection, KeyValue } from '../../cluster/etcd/model'
 import { type MirrorOptions, type MirrorState, mirror } from '../../cluster/etcd/watch'
 import { quietLog } from './log'
 
@@ -46,7 +46,7 @@ export function recordMirror(
         },
       }
     },
-    onChanges(revision, changes: Change[]) {
+    onChanges(revision, changes: KeyValueChange[]) {
       for (const change of changes) {
         if (change.type === 'put') picture.set(change.key, change.kv.value)
         else picture.delete(change.key)

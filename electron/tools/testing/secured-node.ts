@@ -105,7 +105,7 @@ async function untilServing(log: NodeJS.ReadableStream): Promise<void> {
 }
 
 /** Changes other users' permissions, as root. */
-export interface Users extends AsyncDisposable {
+export interface EtcdUsers extends AsyncDisposable {
   /** Lets the user read and write under the prefix, or only read. */
   permit(username: string, prefix: string, what?: 'Readwrite' | 'Read'): Promise<void>
   /** Takes that away again. */
@@ -120,7 +120,7 @@ export async function demandSignIn(
   { endpoint }: Pick<SecuredNode, 'endpoint'>,
   passwords: Readonly<Record<string, string>>,
   authority?: string,
-): Promise<Users> {
+): Promise<EtcdUsers> {
   const tls = authority === undefined ? {} : { credentials: { rootCertificate: Buffer.from(authority) } }
   const open = new Etcd3({ hosts: endpoint, ...tls })
   await open.user('root').create(root.password)

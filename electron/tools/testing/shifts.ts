@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { Closing } from '#shared/drawers/report'
-import { type CashSums, markOf } from '#shared/drawers/shift'
+import { type CashTotals, markOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { TestTerminal } from './terminal'
 
@@ -18,7 +18,7 @@ export async function openShift(till: TestTerminal, drawer: number, floatMinor: 
 export async function closeShift(
   { drawers }: TestTerminal,
   shift: ShiftMark,
-  cash: CashSums,
+  cash: CashTotals,
   rest: { restMinor?: number } = {},
 ): Promise<Closing> {
   await drawers.count(manager, { operationId: newId(), shift, counted: { cash } })

@@ -1,7 +1,7 @@
 import { beforeEach } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import type { Connection, Txn } from '../../cluster/etcd/model'
 import { systemClock } from '../../platform/clock'
 import { keepOffering } from '../../services/waiting/offers'
@@ -17,7 +17,7 @@ export const minuteMs = 60_000
 export const patient = { timeout: 20_000 }
 export const stepOn = (username: string) => ({ eventId, username, operationId: newId() })
 
-interface Night {
+interface SoldOutNight {
   /** What the tills' clocks say. A test moves it. */
   nowMs: number
   startMs: number
@@ -30,7 +30,7 @@ interface Night {
 /** Sells the small venue out for each test of the calling file, and gives `take` the till. */
 export function soldOutNight(take: (till: TestTerminal) => void) {
   const venue = venueForEachTest({ floor: 30 })
-  const night: Night = { nowMs: 0, startMs: 0, hallOrderId: '', floorOrderId: '' }
+  const night: SoldOutNight = { nowMs: 0, startMs: 0, hallOrderId: '', floorOrderId: '' }
   let till: TestTerminal
   const clock = { ...systemClock, now: () => night.nowMs }
   const inMinutes = (minutes: number, from = night.nowMs) => new Date(from + minutes * minuteMs).toISOString()
@@ -79,7 +79,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
       amountMinor: slots.length * smallVenue[areaId].adultMinor,
     })
 
-  const walkIn = (wanted: Wanted[], at = till) => codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
+  const walkIn = (wanted: PlaceSelection[], at = till) => codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
 
   async function rows() {
     await till.caughtUp()

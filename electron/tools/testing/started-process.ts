@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { AppOptions } from '../../application/startup'
 
-type Options = Pick<AppOptions, 'dataDir' | 'namespace' | 'endpoints'>
+type StartedProcessOptions = Pick<AppOptions, 'dataDir' | 'namespace' | 'endpoints'>
 
 /** The whole application in a process of its own, with one page. */
-export async function startAppProcess(options: Options) {
+export async function startAppProcess(options: StartedProcessOptions) {
   const script = join(import.meta.dirname, 'app-process.ts')
   const child = spawn(process.execPath, ['--import', 'tsx', script, JSON.stringify(options)], {
     stdio: ['pipe', 'pipe', 'inherit'],

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { floors, type TrainingServices } from '../../application/capabilities'
 import { createReplica } from '../../data/replica'
 import { type Clock, systemClock } from '../../platform/clock'
@@ -111,14 +111,14 @@ export async function startTerminal(
 }
 
 /** Seats of the small venue, for an adult. */
-export const seats = (...slots: number[]): Wanted[] =>
+export const seats = (...slots: number[]): PlaceSelection[] =>
   slots.map(slot => {
     const { areaId, ticketType } = smallVenue.hall
     return { pick: 'slot', eventId: smallVenue.eventId, areaId, slot, ticketType, priceType: 'adult' }
   })
 
 /** Any `count` places on the small venue's floor. */
-export const standing = (count: number): Wanted[] => [
+export const standing = (count: number): PlaceSelection[] => [
   {
     pick: 'any',
     eventId: smallVenue.eventId,
@@ -129,7 +129,7 @@ export const standing = (count: number): Wanted[] => [
 ]
 
 /** Splits a wish for many standing places into holds of a hundred, which is the most that one hold takes. */
-export const inHundreds = (count: number): Wanted[][] =>
+export const inHundreds = (count: number): PlaceSelection[][] =>
   Array.from({ length: Math.ceil(count / 100) }, (_, n) => standing(Math.min(100, count - 100 * n)))
 
 /** A cash payment; exact unless `tenderedMinor` is given. */

@@ -7,12 +7,12 @@ import { startTerminal, type TestTerminal } from './terminal'
 import { workerCluster } from './worker-cluster'
 
 /** `delayed`: the transaction has no answer, and is carried out when the test calls `arrive`. */
-type Fault = 'not-taken' | 'answer-lost' | 'delayed'
+type RequestFault = 'not-taken' | 'answer-lost' | 'delayed'
 
 export interface UnluckyTerminal extends AsyncDisposable {
   till: TestTerminal
   parts: Unattended & { unattended(): Promise<Unattended>; signal: AbortSignal }
-  fail(text: string, fault: Fault, times?: number): void
+  fail(text: string, fault: RequestFault, times?: number): void
   /** @returns for each delayed transaction, whether it still succeeded */
   arrive(): Promise<boolean[]>
 }
@@ -20,7 +20,7 @@ export interface UnluckyTerminal extends AsyncDisposable {
 /** A terminal whose transactions fail when they contain a certain text. It stands in for the unattended one. */
 export async function startUnluckyTerminal(namespace: string): Promise<UnluckyTerminal> {
   const cluster = await workerCluster()
-  let plan: { text: string; fault: Fault; times: number } | undefined
+  let plan: { text: string; fault: RequestFault; times: number } | undefined
   const delayed: Txn[] = []
   let aheadMs = 0
   const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + aheadMs }

@@ -33,7 +33,7 @@ export interface VenueOfTest {
   proxy(): Promise<FaultProxy>
 }
 
-interface Options {
+interface TestVenueOptions {
   floor?: number
   /** False if the tests write values that no terminal would. */
   audited?: boolean
@@ -42,7 +42,7 @@ interface Options {
 }
 
 /** Puts the small venue on sale in a fresh namespace for each test of the calling file, and audits the books after each test. */
-export function venueForEachTest({ floor, audited = true, ownNode = false }: Options = {}) {
+export function venueForEachTest({ floor, audited = true, ownNode = false }: TestVenueOptions = {}) {
   let cluster: TestCluster
   let keys: Connection
   const terminals = new Set<TestTerminal>()

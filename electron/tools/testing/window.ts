@@ -6,7 +6,7 @@ import { WebSocket } from 'ws'
 import type { TerminalClient } from '#shared/contract/index'
 
 /** A page without a screen: it talks to its terminal as the renderer does. */
-export interface Window {
+export interface TestWindow {
   terminal: TerminalClient
   close(): Promise<void>
 }
@@ -15,7 +15,7 @@ export interface Window {
  * Connects to a browser host by the address it would open in a browser.
  * @param line an open connection, where the host is on another computer
  */
-export async function openWindow(address: string, line?: Socket): Promise<Window> {
+export async function openWindow(address: string, line?: Socket): Promise<TestWindow> {
   const { origin, searchParams } = new URL(address)
   const rpc = new URL('/rpc', origin.replace(/^http/, 'ws'))
   rpc.search = searchParams.toString()

@@ -1,4 +1,4 @@
-import type { Press } from '../../ui/chord'
+import type { ChordEvent } from '../../ui/chord'
 
 /** What takes letters itself. A field for sums does not, and the hall's drawing board is a field. */
 const fields =
@@ -6,7 +6,7 @@ const fields =
 const overScreen = '[role$=dialog], [data-takes-letters]'
 
 /** Whether a key types a letter. Ctrl and Alt together are AltGr. */
-const isLetter = ({ key, ctrlKey, altKey, metaKey }: Press): boolean =>
+const isLetter = ({ key, ctrlKey, altKey, metaKey }: ChordEvent): boolean =>
   /^\p{L}$/u.test(key) && ctrlKey === altKey && !metaKey
 
 /** Whether nothing would take a letter now. */
@@ -14,4 +14,4 @@ export const isOutsideFields = (): boolean =>
   !document.activeElement?.matches(fields) && !document.querySelector(overScreen)
 
 /** Whether a key types a letter that no field would get. */
-export const isStrayLetter = (press: Press): boolean => isLetter(press) && isOutsideFields()
+export const isStrayLetter = (press: ChordEvent): boolean => isLetter(press) && isOutsideFields()

@@ -1,6 +1,6 @@
 import { answersTo, joined } from '#shared/base/folded'
 
-export interface Named {
+export interface SearchableItem {
   title: string
   /** Other words for it. */
   also?: string | undefined
@@ -13,7 +13,7 @@ export interface Named {
 const furthest = 3
 
 /** 0: its title matches, 1: the first other word for it, 2: any of those, 3: they and a label. Below zero: nothing does. */
-function distance(typed: string, { title, also = '', labels = [], needsWholeWord }: Named): number {
+function distance(typed: string, { title, also = '', labels = [], needsWholeWord }: SearchableItem): number {
   const all = `${title} ${also}`
   const texts = [[title], also.split(',', 1), [all], labels.map(label => `${all} ${label}`)]
   const far = texts.findIndex(group => group.some(text => answersTo(typed, text)))
@@ -30,7 +30,7 @@ const verbs =
   /^(?:change|edit|set(?: up)?)\s+(?:the |my |our |an? )?(?=\S)|\s+(?:ändern|einstellen|einrichten|bearbeiten)$/i
 
 /** The entries that match, closest first. The group with the closest entry comes first too, so that Enter takes it. */
-export function closest<Entry extends Named>(
+export function closest<Entry extends SearchableItem>(
   typed: string,
   groups: readonly { heading: string; entries: readonly Entry[] }[],
 ) {
@@ -59,7 +59,7 @@ export const namedCard = (
   words: { title: string },
   also: string,
   ofFields: Record<string, string>,
-): Named => ({
+): SearchableItem => ({
   title: words.title,
   also: [...Object.values(ofFields), also].join(', '),
   labels: labelsIn(words).map(([, label]) => label),

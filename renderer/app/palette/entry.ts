@@ -1,8 +1,8 @@
 import { closeOverlay } from '../../ui/overlay'
-import type { Named } from './closest'
+import type { SearchableItem } from './closest'
 
 /** A line of the palette. */
-export interface Entry extends Named {
+export interface PaletteEntry extends SearchableItem {
   id: string
   detail?: string | undefined
   aside?: string | undefined

@@ -9,7 +9,7 @@ import { giveFocusBack } from '../../ui/focus-back'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay, searchManual, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
-import type { Entry } from './entry'
+import type { PaletteEntry } from './entry'
 import { useGroups } from './use-groups'
 
 /** Finds any event, order, customer, page or setting, and runs any action that is possible now. It takes all keys while open. */
@@ -160,7 +160,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
   )
 }
 
-function Option(props: { id: string; entry: Entry; isActive: boolean; onPoint: () => void }) {
+function Option(props: { id: string; entry: PaletteEntry; isActive: boolean; onPoint: () => void }) {
   const { id, entry, isActive, onPoint } = props
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the field, which has the focus, takes the keys for its options.

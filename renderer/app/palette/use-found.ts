@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { pause } from '../../transport'
-import type { Finder, Found } from '../../ui/finder'
+import type { Finder, SearchResult } from '../../ui/finder'
 
 const debounceMs = 100
 
@@ -8,21 +8,21 @@ const debounceMs = 100
  * `old`: the first result may still change, because it is for an earlier text or a finder above it has not answered.
  * `partial`: only later finders have yet to answer.
  */
-export type Search = 'old' | 'partial' | 'complete'
+export type SearchStatus = 'old' | 'partial' | 'complete'
 
 /** What one finder found, under its heading. */
 export interface FoundGroup {
   heading: string
-  found: readonly Found[]
+  found: readonly SearchResult[]
 }
 
 /**
  * Each finder's results for `text`, as soon as it answers. Its previous results stay until then, so that the list does
  * not flicker. A finder that fails has no results, and does not affect the others.
  */
-export function useFound(finders: readonly Finder[], text: string): { groups: FoundGroup[]; search: Search } {
+export function useFound(finders: readonly Finder[], text: string): { groups: FoundGroup[]; search: SearchStatus } {
   const wanted = text.trim()
-  const [answers, setAnswers] = useState<{ text: string; byHeading: ReadonlyMap<string, readonly Found[]> }>()
+  const [answers, setAnswers] = useState<{ text: string; byHeading: ReadonlyMap<string, readonly SearchResult[]> }>()
   useEffect(() => {
     if (wanted === '') return
     const newer = new AbortController()

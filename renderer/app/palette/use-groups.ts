@@ -9,18 +9,18 @@ import { closeOverlay, useOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { closest } from './closest'
-import { afterClosing, type Entry } from './entry'
-import { type Search, useFound } from './use-found'
+import { afterClosing, type PaletteEntry } from './entry'
+import { type SearchStatus, useFound } from './use-found'
 import { useMenuActions } from './use-menu-actions'
 import { usePlaces } from './use-places'
 
-export interface Group {
+export interface PaletteGroup {
   heading: string
-  entries: readonly Entry[]
+  entries: readonly PaletteEntry[]
 }
 
 /** Everything that matches `text`: the finders' results, the actions that are possible now, screens and settings. */
-export function useGroups(screens: readonly Screen[], text: string): { groups: Group[]; search: Search } {
+export function useGroups(screens: readonly Screen[], text: string): { groups: PaletteGroup[]; search: SearchStatus } {
   const [location, navigate] = useLocation()
   const finders = useDeclared('finders')
   const asked = useMemo(
@@ -36,7 +36,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const isCounter = location.startsWith('/counter')
   const onlyFinds = useOverlay(state => state.onlyFinds)
   const seats = (isCounter ? seatsNamed(text) : []).map(
-    ({ name, area, taken, hasBlocked, hold, holdForHouse }): Entry => ({
+    ({ name, area, taken, hasBlocked, hold, holdForHouse }): PaletteEntry => ({
       id: `seats-${area}`.replaceAll(/\W+/g, '-'),
       title: taken
         ? paletteText.notFree(taken)
@@ -51,7 +51,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const actions =
     isCounter && !onlyFinds
       ? possibleNow().map(
-          ({ row, run }): Entry => ({
+          ({ row, run }): PaletteEntry => ({
             id: row.does,
             title: row.says,
             run: afterClosing(run),
@@ -63,7 +63,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const declared = usePlaces(screens, text, path => open(path)())
   const places = isWide ? declared : { actions: [], pages: [], settings: [] }
   const ownScreens = screens.map(
-    ({ path, name, also }): Entry => ({
+    ({ path, name, also }): PaletteEntry => ({
       id: path,
       title: paletteText.openScreen(name),
       also: isWide && also ? laterText.otherWordsText[also] : undefined,
@@ -77,7 +77,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       : !(keys && actions.some(action => action.keys === keys)),
   )
   const things = found.map(
-    ({ heading, found: own }): Group => ({
+    ({ heading, found: own }): PaletteGroup => ({
       heading,
       entries: own.map(({ id, title, detail, aside, path, onOpened }) => ({
         id: `${heading} ${id}`.replaceAll(/\W+/g, '-'),
@@ -92,12 +92,12 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     }),
   )
   // A report that only mentions the words goes after the settings and actions: `VAT` opens the setting.
-  const isLoose = ({ heading, entries }: Group) =>
+  const isLoose = ({ heading, entries }: PaletteGroup) =>
     heading === appText.screens.reports && !entries.some(({ title }) => answersTo(text, title))
-  const all: Group[] = [
+  const all: PaletteGroup[] = [
     { heading: paletteText.seats, entries: seats },
     ...things.filter(group => !isLoose(group)),
-    ...closest<Entry>(text, [
+    ...closest<PaletteEntry>(text, [
       { heading: paletteText.actions, entries: [...actions, ...places.actions] },
       { heading: paletteText.screens, entries: [...ownScreens, ...places.pages] },
       { heading: laterText.manageText.groups.settings, entries: places.settings },
@@ -107,7 +107,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   ]
   // A screen's whole name means that screen, although `tonight` also finds today's events.
   const named = isWide ? screens.find(({ name }) => folded(name) === folded(text.trim())) : undefined
-  const isNamed = ({ entries }: Group) => Number(entries.some(({ id }) => id === named?.path))
+  const isNamed = ({ entries }: PaletteGroup) => Number(entries.some(({ id }) => id === named?.path))
   all.sort((one, other) => isNamed(other) - isNamed(one))
   return {
     groups: all.filter(({ entries }) => entries.length > 0),

@@ -7,13 +7,13 @@ import { laterText } from '../../ui/text/later'
 import { chooseLanguage } from '../language'
 import { leave, useMenuEntries } from '../menu-entries'
 import { chooseTheme } from '../theme'
-import { afterClosing, type Entry } from './entry'
+import { afterClosing, type PaletteEntry } from './entry'
 
 const { menu } = appText
 const also = laterText.otherWordsText
 
 /** All that the user's menu does. */
-export function useMenuActions(): Entry[] {
+export function useMenuActions(): PaletteEntry[] {
   const user = useUser()
   const [, navigate] = useLocation()
   return [

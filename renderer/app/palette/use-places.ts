@@ -8,9 +8,9 @@ import { chosenTonight, decodedPart, tonightPath } from '../../ui/paths'
 import { paletteText } from '../../ui/text'
 import { laterText as words } from '../../ui/text/later'
 import { labelAsked, namedCard } from './closest'
-import type { Entry } from './entry'
+import type { PaletteEntry } from './entry'
 
-interface Place extends Pick<Entry, 'title'> {
+interface PaletteDestination extends Pick<PaletteEntry, 'title'> {
   path: string
   also?: keyof typeof words.otherWordsText
   needs?: RequiredRole
@@ -22,7 +22,7 @@ interface Place extends Pick<Entry, 'title'> {
 /** Every action, page and setting that the capabilities declare, as far as this user may open it. */
 export function usePlaces(screens: readonly Screen[], typed: string, open: (path: string) => void) {
   const role = useUser()?.role
-  const entryOf = ({ title, path, also, needs, on, prepare }: Place): Entry[] => {
+  const entryOf = ({ title, path, also, needs, on, prepare }: PaletteDestination): PaletteEntry[] => {
     const screen = screens.find(screen => `${path}/`.startsWith(`${screen.path}/`))
     if (!screen || (needs && !mayCall(needs, role))) return []
     const run = () => {

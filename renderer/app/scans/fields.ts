@@ -1,6 +1,6 @@
 import { pressAgain } from '../../ui/heard-keys'
-import type { Scan } from '../../ui/scanner/bursts'
-import { type Field, focusedField, setValue } from '../../ui/scanner/field'
+import type { ScannerBurst } from '../../ui/scanner/bursts'
+import { type ScanTargetField, focusedField, setValue } from '../../ui/scanner/field'
 import { guess, type Recognised } from './recognise'
 
 /** What a field asks for with `data-takes-scans`. Any other scan is handled as if the field had no focus. */
@@ -17,7 +17,7 @@ export const isUnknownCard = ({ is }: Recognised): boolean =>
   focusedField()?.dataset.takesScans === 'known-code' && (is === 'code' || is === 'product')
 
 /** Whether fast keys without Enter or Tab were a scan: the field asks for one, or they look like a barcode. */
-export const isScanIn = (field: Field, scan: Scan): boolean =>
+export const isScanIn = (field: ScanTargetField, scan: ScannerBurst): boolean =>
   field.dataset.takesScans !== undefined || !['code', 'text', 'other'].includes(guess(scan).is)
 
 /**
@@ -26,7 +26,7 @@ export const isScanIn = (field: Field, scan: Scan): boolean =>
  * @returns whether the field took it
  */
 export async function fill({ is, code }: Recognised): Promise<boolean> {
-  const field = [focusedField(), document.querySelector<Field>('[data-awaits-scan]')].find(field =>
+  const field = [focusedField(), document.querySelector<ScanTargetField>('[data-awaits-scan]')].find(field =>
     wanted[field?.dataset.takesScans ?? '']?.includes(is),
   )
   if (!field) return false

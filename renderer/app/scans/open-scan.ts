@@ -4,21 +4,21 @@ import { possibleNow } from '../../features/selling/keys/commands'
 import { keyOf } from '../../features/selling/keys/keys'
 import { terminal } from '../../transport'
 import { foundOrderPath } from '../../ui/paths'
-import type { Scan } from '../../ui/scanner/bursts'
+import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { appText, formatMoney, refusalText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { fill, isUnknownCard } from './fields'
 import { guess, type Recognised, recognise } from './recognise'
 
 /** Where a scanned code leads, or the sentence for one that leads nowhere. */
-type Opened = { path: string } | { says: string }
+type ScanDestination = { path: string } | { says: string }
 
 /** How much of a code a message shows: a signed code is long, and its beginning identifies it. */
 const toldCharacters = 24
 const told = (code: string) => (code.length > toldCharacters ? `${code.slice(0, toldCharacters)}…` : code)
 
 /** Gives a scan to the focused field, if that asks for it; otherwise looks up what it belongs to. */
-export async function openScan(scan: Scan): Promise<Opened | 'filled'> {
+export async function openScan(scan: ScannerBurst): Promise<ScanDestination | 'filled'> {
   try {
     const recognised = await recognise(scan)
     const { ticket } = recognised
@@ -46,7 +46,7 @@ async function usedInSale(scanned: Recognised): Promise<boolean> {
   return fill(scanned)
 }
 
-async function open({ is, code }: Recognised): Promise<Opened> {
+async function open({ is, code }: Recognised): Promise<ScanDestination> {
   const text = appText.scans
   switch (is) {
     case 'order': {

@@ -1,11 +1,11 @@
 import { terminal } from '../../transport'
-import type { Scan } from '../../ui/scanner/bursts'
-import { readingsOf, type Way } from '../../ui/scanner/strokes'
-import { bestOf, longestCode, type Shape } from './shapes'
+import type { ScannerBurst } from '../../ui/scanner/bursts'
+import { readingsOf, type ScanDecoding } from '../../ui/scanner/strokes'
+import { bestOf, longestCode, type CodeFormat } from './shapes'
 
 /** What was scanned: a gift card or voucher of this venue, or else what it looks like. */
 export interface Recognised {
-  is: Shape | 'gift' | 'voucher'
+  is: CodeFormat | 'gift' | 'voucher'
   code: string
   /** The ticket that has the same barcode as this gift card or voucher. */
   ticket?: Recognised
@@ -14,11 +14,11 @@ export interface Recognised {
 const storageName = 'ticketcd.scanner'
 
 /** The readings of a scan's first code. The way in which the scanner was last seen to work comes first. */
-const readingsIn = ({ codes: [strokes = []] }: Scan) =>
-  readingsOf(strokes, (localStorage.getItem(storageName) ?? undefined) as Way | undefined)
+const readingsIn = ({ codes: [strokes = []] }: ScannerBurst) =>
+  readingsOf(strokes, (localStorage.getItem(storageName) ?? undefined) as ScanDecoding | undefined)
 
 /** What a scan looks like, without asking the terminal. */
-export function guess(scan: Scan): Recognised {
+export function guess(scan: ScannerBurst): Recognised {
   const { shape, text } = bestOf(readingsIn(scan))
   return { is: isSeveral(scan) ? 'several' : shape, code: text }
 }
@@ -27,7 +27,7 @@ export function guess(scan: Scan): Recognised {
  * Asks the terminal which reading it knows. The look alone cannot tell: with Y and Z exchanged, a ticket's code or a
  * gift card's still looks right.
  */
-export async function recognise(scan: Scan): Promise<Recognised> {
+export async function recognise(scan: ScannerBurst): Promise<Recognised> {
   if (isSeveral(scan)) return guess(scan)
   const readings = readingsIn(scan)
   const texts = readings.map(({ text }) => text.slice(0, longestCode))
@@ -44,5 +44,5 @@ export async function recognise(scan: Scan): Promise<Recognised> {
 }
 
 /** A code that the scanner has read twice is one code. */
-const isSeveral = ({ codes }: Scan) =>
+const isSeveral = ({ codes }: ScannerBurst) =>
   new Set(codes.map(strokes => strokes.map(({ key }) => key).join(''))).size > 1

@@ -6,7 +6,7 @@ import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { keepKeysForNextScreen, keysWaitFor } from '../../ui/next-screen'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
-import type { Scan } from '../../ui/scanner/bursts'
+import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { useOpenedScans } from '../../ui/scanner/opened'
 import { useScans } from '../../ui/scanner/use-scans'
 import { appText } from '../../ui/text'
@@ -16,7 +16,7 @@ import { openScan } from './open-scan'
 const shownForMs = 10_000
 
 /** A busy computer may deliver a scan's first letters long before the others. They have then begun a search. */
-function closeSearchBegunBy({ codes }: Scan): void {
+function closeSearchBegunBy({ codes }: ScannerBurst): void {
   const { open, onlyFinds, text } = useOverlay.getState()
   const typed = codes[0]?.map(({ key }) => key).join('')
   // The search also takes a sum that was typed just before the scan.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { packTicket, signatureBytes, testTicketCode, textOf } from '#shared/codes/ticket-code'
-import { keysOf, type Layout, layoutNames, type Scanner } from '#shared/testing/scanner'
-import { readingsOf, type Way } from '../../ui/scanner/strokes'
+import { keysOf, type KeyboardLayout, layoutNames, type Scanner } from '#shared/testing/scanner'
+import { readingsOf, type ScanDecoding } from '../../ui/scanner/strokes'
 import { bestOf } from './shapes'
 
 const ticket = textOf(
@@ -19,12 +19,12 @@ const ticket = textOf(
   ]),
 )
 
-function read(text: string, scanner?: Scanner, likely?: Way) {
+function read(text: string, scanner?: Scanner, likely?: ScanDecoding) {
   const strokes = keysOf(text, scanner).map(key => ({ ...key, metaKey: false, repeat: false, timeStamp: 0 }))
   return readingsOf(strokes, likely)
 }
 
-const latin: Layout[] = ['german', 'swiss', 'french', 'czech', 'turkish', 'dvorak']
+const latin: KeyboardLayout[] = ['german', 'swiss', 'french', 'czech', 'turkish', 'dvorak']
 const scanners: Scanner[] = [
   ...layoutNames.map(computer => ({ computer })),
   ...latin.map(computer => ({ computer, setTo: computer })),
@@ -55,7 +55,7 @@ it('reads a code that nobody knows yet in the way that the scanner was last seen
   expect(bestOf(read('XYZ123', { computer: 'german', setTo: 'german' }, 'layout')).text).toBe('XYZ123')
 })
 
-describe.each<Layout>(['us', 'german', 'french', 'russian'])('on a %s computer', computer => {
+describe.each<KeyboardLayout>(['us', 'german', 'french', 'russian'])('on a %s computer', computer => {
   it.each([
     ['order', 'a guest’s code that was typed with 0 for O', 'T02-000001-4HMB40DM'],
     ['part', 'the beginning of a number', 'T01-00012'],

@@ -1,6 +1,6 @@
 import { id } from '#shared/base/ids'
 import { isTestTicket, scannedTicket } from '#shared/codes/ticket-code'
-import type { Reading } from '../../ui/scanner/strokes'
+import type { DecodedScan } from '../../ui/scanner/strokes'
 
 /** `T01`; the demo has `F01`, and `populate` makes `P1-3`. */
 const terminalId = String.raw`(?:[A-Z]\d{2,}|P\d+-\d+)`
@@ -29,11 +29,11 @@ const shapes = {
   other: () => true,
 }
 
-export type Shape = keyof typeof shapes
+export type CodeFormat = keyof typeof shapes
 
 /** The reading with the most telling shape; of equals, the first. */
-export function bestOf(readings: readonly Reading[]): Reading & { shape: Shape } {
-  for (const shape of Object.keys(shapes) as Shape[]) {
+export function bestOf(readings: readonly DecodedScan[]): DecodedScan & { shape: CodeFormat } {
+  for (const shape of Object.keys(shapes) as CodeFormat[]) {
     const reading = readings.find(({ text }) => shapes[shape](text))
     if (reading) return { ...reading, shape }
   }

@@ -1,8 +1,8 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const madeKey = { madeAt: '2026-03-02T09:00:00.000Z', madeBy: 'admin' }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'programs/full': {
     path: '/admin/programs',
     answers: {

@@ -1,6 +1,6 @@
 import { type ServerSettings, serverSettings } from '#shared/api/venue-server'
 import { programsText } from '../../ui/text/later'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 
 const text = programsText.server
 const usualPort = 8480
@@ -43,7 +43,7 @@ export function settingsOf({
   }
 }
 
-export function problemsOf(draft: ServerDraft): Problems {
+export function problemsOf(draft: ServerDraft): FormProblems {
   const settings = settingsOf(draft)
   if (!settings) return {}
   const missing = Object.entries(settings.tls ?? {}).filter(([, path]) => path === '')

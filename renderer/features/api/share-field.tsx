@@ -5,11 +5,11 @@ import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { programsText } from '../../ui/text/later'
-import { type Problems, useForm } from '../../ui/use-form'
+import { type FormProblems, useForm } from '../../ui/use-form'
 
 const text = programsText.share
 
-export const shareProblems = ({ share }: { share: string }): Problems =>
+export const shareProblems = ({ share }: { share: string }): FormProblems =>
   sharePercent.safeParse(Number(share)).success ? {} : { share: text.wrong }
 
 export function ShareField(props: Omit<ComponentProps<typeof TextField>, 'label'>) {

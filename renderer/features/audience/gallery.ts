@@ -1,8 +1,8 @@
 import { usualAudienceRules } from '#shared/audience/audience'
-import type { GuestOrder, GuestPerformance } from '#shared/audience/contract'
+import type { CustomerOrder, CustomerPerformance } from '#shared/audience/contract'
 import { testTicketCode } from '#shared/codes/ticket-code'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { longNames } from '../../gallery/troubles'
 
 /** The recorded till is a machine in the foyer, and its guest has the recorded basket. */
@@ -19,7 +19,7 @@ function inFoyer({ answers, seated, basket }: Recording) {
 const foyer = { path: '/', change: inFoyer }
 
 /** The recorded basket as a paid order. */
-function orderIn({ seated, basket }: Recording, fate: Partial<GuestPerformance> = {}): GuestOrder {
+function orderIn({ seated, basket }: Recording, fate: Partial<CustomerPerformance> = {}): CustomerOrder {
   const { event } = seated.value
   const place = { name: event.location, addressLine: 'Hafenweg 12, Kiel' }
   return {
@@ -78,7 +78,7 @@ const left = (why: string, number: string, { basket }: Recording) => ({
   places: basket.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot })),
 })
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'window/programme': {
     ...foyer,
     names: longNames,

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type AudienceRules, audienceRules, usualAudienceRules } from '#shared/audience/audience'
+import { type KioskRules, audienceRules, usualAudienceRules } from '#shared/audience/audience'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { NumberField } from '../../ui/number-field'
@@ -9,7 +9,7 @@ import { SettingsCard } from '../settings/parts/settings-card'
 import { useDraft } from '../settings/parts/use-draft'
 
 const text = settingsText.window
-type Name = keyof AudienceRules
+type KioskRuleName = keyof KioskRules
 
 /** Each rule's unit on the card, and how many of the stored unit that is. */
 const units = {
@@ -19,16 +19,16 @@ const units = {
   reserveLaterForMs: [text.hours, 3_600_000],
   sharePercent: ['%', 1],
   idleMs: [text.seconds, 1_000],
-} as const satisfies Record<Name, unknown>
-const names = Object.keys(units) as Name[]
+} as const satisfies Record<KioskRuleName, unknown>
+const names = Object.keys(units) as KioskRuleName[]
 
-const each = <T,>(make: (name: Name, factor: number) => T) =>
-  Object.fromEntries(names.map(name => [name, make(name, units[name][1])])) as Record<Name, T>
+const each = <T,>(make: (name: KioskRuleName, factor: number) => T) =>
+  Object.fromEntries(names.map(name => [name, make(name, units[name][1])])) as Record<KioskRuleName, T>
 
-const rulesOf = (typed: Record<Name, string>): AudienceRules =>
+const rulesOf = (typed: Record<KioskRuleName, string>): KioskRules =>
   each((name, factor) => (/^\d+$/.test(typed[name].trim()) ? Number(typed[name]) * factor : Number.NaN))
 
-function problemsOf(rules: AudienceRules) {
+function problemsOf(rules: KioskRules) {
   const wrong = names.filter(name => !audienceRules.shape[name].safeParse(rules[name]).success)
   const say = each((name, factor) => {
     const { minValue, maxValue } = audienceRules.shape[name]

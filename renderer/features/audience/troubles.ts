@@ -6,7 +6,7 @@ import { catalogue, worded } from '../../ui/text/language'
 import { named, text } from './words'
 
 /** What a guest is told. With a `code`, the staff has something to do: docs/office/kiosk.md says what. */
-export interface Trouble extends Sentence {
+export interface KioskError extends Sentence {
   code?: string
 }
 
@@ -21,16 +21,16 @@ const codes = {
   fault: 'X1',
 }
 
-export const outOfOrder = (what: keyof typeof codes): Trouble => ({
+export const outOfOrder = (what: keyof typeof codes): KioskError => ({
   ...text.outOfOrder[what],
   code: codes[what],
 })
 
-export const notPaid = (why: CardProblem): Trouble =>
+export const notPaid = (why: CardProblem): KioskError =>
   why === 'declined' || why === 'aborted' ? text.refused[why] : outOfOrder('noCardTerminal')
 
 /** Whatever a call rejected with, in a guest's words. The staff's sentences name keys, tills and other people. */
-export function troubleOf(failure: unknown): Trouble {
+export function troubleOf(failure: unknown): KioskError {
   if (failure instanceof Disconnected) return outOfOrder('notConnected')
   if (isRefusal(failure, 'WINDOW_CANNOT')) {
     const { why } = failure.data

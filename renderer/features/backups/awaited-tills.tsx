@@ -13,10 +13,10 @@ import { useAction } from '../../ui/use-action'
 
 const tries = createTryIds()
 
-type Tills = Pick<MissingSales, 'tills'>
+type MissingSalesTills = Pick<MissingSales, 'tills'>
 
 /** Tills that have yet to report their sales. Each is awaited until an admin says that it will not come back. */
-export function AwaitedTills({ tills }: Tills) {
+export function AwaitedTills({ tills }: MissingSalesTills) {
   const isShared = useComputers(({ topology }) => topology?.isShared)
   const { title, about, aboutShared, giveUp } = backupsText.awaited
   const words = { title, done: giveUp, doubt: leftOpenText.giveUp, answers: leftOpenText.giveUpAnswers }
@@ -28,7 +28,7 @@ export function AwaitedTills({ tills }: Tills) {
 }
 
 /** What is left to do for tills that will not come back. */
-export function TillsToReenter({ tills }: Tills) {
+export function TillsToReenter({ tills }: MissingSalesTills) {
   const { reentry } = leftOpenText
   return (
     <TillsCard tills={tills} step="confirmReentry" words={reentry}>
@@ -42,7 +42,7 @@ export function TillsToReenter({ tills }: Tills) {
   )
 }
 
-interface TillsCardProps extends Tills {
+interface TillsCardProps extends MissingSalesTills {
   step: 'giveUpTill' | 'confirmReentry'
   words: Pick<typeof leftOpenText.reentry, 'title' | 'done' | 'doubt' | 'answers'>
   children: ReactNode

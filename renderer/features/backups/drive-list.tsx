@@ -8,10 +8,10 @@ import { useRead } from '../../ui/use-latest'
 const text = backupsText.stick.drives
 const lookEveryMs = 2_000
 
-type Drives = RemovableDrive[] | 'unknown'
+type DriveListing = RemovableDrive[] | 'unknown'
 
 /** The till's removable drives, as they are plugged in and pulled out. Undefined until the till has answered. */
-export function useDrives(): Drives | undefined {
+export function useDrives(): DriveListing | undefined {
   const { answer, state, run } = useRead(() => terminal.backups.drives())
   useEffect(() => {
     const timer = setInterval(run, lookEveryMs)
@@ -20,7 +20,7 @@ export function useDrives(): Drives | undefined {
   return state.status === 'failed' ? 'unknown' : answer?.drives
 }
 
-export function DriveList(props: { drives: Drives; chosen: string; onChoose(path: string): void }) {
+export function DriveList(props: { drives: DriveListing; chosen: string; onChoose(path: string): void }) {
   const { drives, chosen, onChoose } = props
   if (drives === 'unknown' || drives.length === 0)
     return <p className="text-ink-soft">{drives === 'unknown' ? text.unknown : text.none}</p>

@@ -1,11 +1,11 @@
 import { coded } from '#shared/languages/coded'
 import { recordedAt } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { notUp, withStatus } from '../../gallery/troubles'
 import { guideStates } from './guide/gallery'
 import { toDecideStates } from './to-decide/gallery'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   ...toDecideStates,
   'rescue/failing': {
     ...notUp,

@@ -56,14 +56,14 @@ export function MissingStrip() {
   )
 }
 
-interface Item {
+interface MissingSaleItem {
   id: string
   name: string
   at: string
   details: string[]
 }
 
-function saleItem(sale: LostSale): Item {
+function saleItem(sale: LostSale): MissingSaleItem {
   const { terminalId, lostId, number, at, action, customerName } = sale
   const details = [
     action && (ordersText.what[action] ?? ordersText.otherStep),
@@ -74,14 +74,14 @@ function saleItem(sale: LostSale): Item {
 }
 
 /** Without its sum: a cashier counts blind. */
-const conflictItem = (conflict: Conflict): Item => ({
+const conflictItem = (conflict: Conflict): MissingSaleItem => ({
   id: conflict.changeId,
   name: conflictEntry(conflict, {}).name,
   at: conflict.at,
   details: [],
 })
 
-const inWords = ({ name, details }: Item) => [name, ...details].join(', ')
+const inWords = ({ name, details }: MissingSaleItem) => [name, ...details].join(', ')
 
 function Line({ says, more }: { says: string; more: string }) {
   return (
@@ -92,7 +92,7 @@ function Line({ says, more }: { says: string; more: string }) {
   )
 }
 
-function ListButton({ items }: { items: readonly Item[] }) {
+function ListButton({ items }: { items: readonly MissingSaleItem[] }) {
   return (
     <Popover.Root>
       <Popover.Trigger render={<Button>{text.show}</Button>} />
@@ -118,7 +118,7 @@ function ListButton({ items }: { items: readonly Item[] }) {
   )
 }
 
-function Row({ name, at, details }: Item) {
+function Row({ name, at, details }: MissingSaleItem) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)
   return (

@@ -11,7 +11,7 @@ import { ConfirmPrompt, confirmIfNeeded } from '../../ui/confirm-prompt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { reveal } from '../../ui/reveal'
-import type { Column } from '../../ui/table'
+import type { DataTableColumn } from '../../ui/table'
 import { formatMoney } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -34,7 +34,7 @@ interface BankFormProps {
 export const tickColumn = (
   ticked: readonly string[],
   onTicked: BankFormProps['onTicked'],
-): Column<ConcernedParty> => ({
+): DataTableColumn<ConcernedParty> => ({
   id: 'tick',
   title: '',
   className: 'w-0',

@@ -5,11 +5,11 @@ import { placesBySection } from '../../sale/rules/row-seats'
 import { Tag } from '../../ui/chip'
 import { shortDay } from '../../ui/dates'
 import { orderPath } from '../../ui/paths'
-import type { Column } from '../../ui/table'
+import type { DataTableColumn } from '../../ui/table'
 import { count, formatMoney } from '../../ui/text'
 import { customersText, laterText, ordersText } from '../../ui/text/later'
-import { dueByBank, type ListName, moneyShown } from './lists'
-import { partsOf, type Row } from './people'
+import { dueByBank, type CancellationListName, moneyShown } from './lists'
+import { partsOf, type AffectedPartyRow } from './people'
 
 const { columns: titles, states, figures } = laterText.cancellingText
 
@@ -33,12 +33,12 @@ function Address({ address }: { address: string }) {
   )
 }
 
-export function columnsOf(list: ListName, currency: string, timeZone: string): Column<Row>[] {
+export function columnsOf(list: CancellationListName, currency: string, timeZone: string): DataTableColumn<AffectedPartyRow>[] {
   const payment = ({ paidAt, cardLastFour, reference }: MoneyPart) =>
     [paidAt && shortDay(paidAt, timeZone), cardLastFour && ordersText.lastFour(cardLastFour), reference]
       .filter(Boolean)
       .join(' · ')
-  const columns: Record<(typeof shown)[ListName][number], Omit<Column<Row>, 'id' | 'title'>> = {
+  const columns: Record<(typeof shown)[CancellationListName][number], Omit<DataTableColumn<AffectedPartyRow>, 'id' | 'title'>> = {
     name: {
       className: 'wrap-anywhere min-w-32',
       cell: ({ name, isErased, seats = [] }) => (

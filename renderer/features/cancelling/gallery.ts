@@ -1,6 +1,6 @@
 import type { ConcernedParty } from '#shared/cancelling/contract'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { refused } from '../../gallery/troubles'
 
 const names = ['Maeve Brennan', 'Tomás Costa', 'Tomás Costa', 'Jon Eklund', 'Ruth Tansey', undefined]
@@ -94,7 +94,7 @@ function postponedDoubleSale({ answers }: Recording) {
   view.postponed = [{ eventId, name, start, lines: [0] }]
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'cancelling/asking': {
     path: '/tonight/:seated/cancel',
     change: guests(false),

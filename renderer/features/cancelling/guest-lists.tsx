@@ -21,7 +21,7 @@ import { useIsPrinting } from '../../ui/use-printing'
 import { useBooksWords } from '../halls/files/save'
 import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
-import { dueByBank, fitting, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
+import { dueByBank, fitting, type CancellationListName, listAsCsv, mustBeTold, rowsOn } from './lists'
 import { partsOf } from './people'
 import { useCalls } from './use-calls'
 import { useIsFreshNews } from './use-concerned'
@@ -34,20 +34,20 @@ const listKeys = [
   ['bank', 'Alt+K'],
 ] as const
 
-interface GuestListsProps {
+interface CustomerListsProps {
   concerned: Concerned
   isManager: boolean
   onChanged(): Promise<void>
 }
 
 /** Everybody, those to call, and those whom the bank pays: on the screen, on paper and as a file. */
-export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps) {
+export function GuestLists({ concerned, isManager, onChanged }: CustomerListsProps) {
   const { event, parties } = concerned
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
   const booksWords = useBooksWords()
   const isPrinting = useIsPrinting()
-  const [list, setList] = useState<ListName>('all')
+  const [list, setList] = useState<CancellationListName>('all')
   const [typed, setTyped] = useState('')
   const [ticked, setTicked] = useState<readonly string[]>([])
   const isBooking = list === 'bank' && isManager

@@ -9,9 +9,9 @@ import { isElsewhere } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
 import { sum } from '#shared/orders/worth'
 import { inCash } from '../../stores/terminal'
-import { byPerson, hasTick, partsOf, type Row } from './people'
+import { byPerson, hasTick, partsOf, type AffectedPartyRow } from './people'
 
-export type ListName = 'all' | 'phone' | 'bank'
+export type CancellationListName = 'all' | 'phone' | 'bank'
 
 const goesByBank = ({ method }: MoneyPart) => method === 'card' || method === 'transfer'
 
@@ -28,7 +28,7 @@ export function moneyShown({ money, keptTickets }: ConcernedParty): MoneyPart[] 
 export const mustBeTold = ({ state, knowsDate }: ConcernedParty): boolean =>
   !knowsDate && !state.startsWith('other-date')
 
-const isOn: Record<ListName, (party: ConcernedParty, sendsMail: boolean) => boolean> = {
+const isOn: Record<CancellationListName, (party: ConcernedParty, sendsMail: boolean) => boolean> = {
   all: () => true,
   phone: (party, sendsMail) =>
     mustBeTold(party) &&
@@ -44,7 +44,7 @@ const asCancelled = (party: ConcernedParty): ConcernedParty => ({
 })
 
 /** A list's rows. The telephone list ends with the waiting list, whose people get no email and have no order's number. */
-export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = false }: Concerned): Row[] {
+export function rowsOn(list: CancellationListName, { event, parties, waiting, sendsMail = false }: Concerned): AffectedPartyRow[] {
   const listed = (event.cancellation ? parties.map(asCancelled) : parties).filter(party =>
     isOn[list](party, sendsMail),
   )
@@ -110,7 +110,7 @@ export function sumsOf({ event, parties }: Concerned) {
 
 /** A list as a file. The bank's has a line for each sum, with what identifies its payment. */
 export function listAsCsv(
-  list: ListName,
+  list: CancellationListName,
   concerned: Concerned,
   words: ExportWords,
   timeZone: string,

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Callout } from '../../ui/banner'
 import { KeyedButton } from '../../ui/keyed-button'
 
-interface QuestionProps {
+interface ConfirmationProps {
   ask: string
   warnings?: readonly string[]
   answers: { yes: string; no: string }
@@ -13,7 +13,7 @@ interface QuestionProps {
 }
 
 /** The last question before an act that cannot be undone. Unlike a `Doubt`, it stays while the list is read, and its sum stays live. */
-export function Question({ ask, warnings = [], answers, busy, onYes, onNo, children }: QuestionProps) {
+export function Question({ ask, warnings = [], answers, busy, onYes, onNo, children }: ConfirmationProps) {
   return (
     <Callout tone="warn" title={ask}>
       {warnings.map(warning => (

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 import type { Concerned } from '#shared/cancelling/contract'
 import { terminal } from '../../transport'
-import type { Column } from '../../ui/table'
+import type { DataTableColumn } from '../../ui/table'
 import { laterText } from '../../ui/text/later'
-import { hasTick, partsOf, type Row } from './people'
+import { hasTick, partsOf, type AffectedPartyRow } from './people'
 
 const text = laterText.cancellingText.calls
 
@@ -13,15 +13,15 @@ export function useCalls({ event: { eventId }, rung }: Concerned, onChanged: () 
   const [failure, setFailure] = useState<unknown>()
   return useMemo(() => {
     const stored = new Set(rung)
-    const isRung = (row: Row) => pending.get(row.orderId) ?? hasTick(row, stored)
-    async function mark(row: Row, is: boolean) {
+    const isRung = (row: AffectedPartyRow) => pending.get(row.orderId) ?? hasTick(row, stored)
+    async function mark(row: AffectedPartyRow, is: boolean) {
       setFailure(undefined)
       setPending(now => new Map(now).set(row.orderId, is))
       const partyIds = partsOf(row).map(({ orderId }) => orderId)
       await terminal.cancelling.markRung({ eventId, partyIds, isRung: is }).then(onChanged, setFailure)
       setPending(now => new Map([...now].filter(([id, was]) => id !== row.orderId || was !== is)))
     }
-    const column: Column<Row> = {
+    const column: DataTableColumn<AffectedPartyRow> = {
       id: 'rung',
       title: text.title,
       className: 'w-0',

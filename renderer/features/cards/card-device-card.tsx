@@ -10,7 +10,7 @@ import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
 import { cardTerminalText, settingsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 import { AddressFields, addressFrom, addressProblems } from '../settings/parts/address-fields'
 import { SettingsCard } from '../settings/parts/settings-card'
 import { offersTestDevices } from '../settings/parts/test-devices'
@@ -25,16 +25,16 @@ function draftOf(kind: CardDeviceKind, saved: CardTerminalSettings | undefined) 
   const { host, port, password, printsAtTill } = saved ?? usual
   return { kind, host, port: String(port), password, printsAtTill }
 }
-type Draft = ReturnType<typeof draftOf>
+type CardDeviceDraft = ReturnType<typeof draftOf>
 
-const terminalFrom = ({ password, printsAtTill, ...address }: Draft) => ({
+const terminalFrom = ({ password, printsAtTill, ...address }: CardDeviceDraft) => ({
   protocol: 'zvt' as const,
   ...addressFrom(address),
   password: password.trim(),
   printsAtTill,
 })
 
-function problemsOf(draft: Draft): Problems {
+function problemsOf(draft: CardDeviceDraft): FormProblems {
   if (draft.kind !== 'driven') return {}
   const { success } = cardTerminalSettings.shape.password.safeParse(terminalFrom(draft).password)
   return { ...addressProblems(draft), ...(!success && { password: text.badPassword }) }
@@ -88,7 +88,7 @@ export function CardDeviceCard() {
   )
 }
 
-function TerminalFields(props: { draft: Draft; problems: Problems; set(part: Partial<Draft>): void }) {
+function TerminalFields(props: { draft: CardDeviceDraft; problems: FormProblems; set(part: Partial<CardDeviceDraft>): void }) {
   const { draft, problems, set } = props
   return (
     <>

@@ -9,12 +9,12 @@ import { cardTerminalText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = cardTerminalText.settings
-type Settings = Input<'cardTerminal', 'test'>['terminal']
+type CardTestSettings = Input<'cardTerminal', 'test'>['terminal']
 
 /** Tests the card terminal of `settings`, saved or not. They are absent while a field is wrong. */
-export function CardTerminalTrial({ settings }: { settings: Settings | undefined }) {
+export function CardTerminalTrial({ settings }: { settings: CardTestSettings | undefined }) {
   const [answer, setAnswer] = useState<Awaited<ReturnType<typeof terminal.cardTerminal.test>>>()
-  const test = useAction(async (wanted: Settings) => {
+  const test = useAction(async (wanted: CardTestSettings) => {
     setAnswer(undefined)
     setAnswer(await terminal.cardTerminal.test({ terminal: wanted }))
   })

@@ -1,6 +1,6 @@
 import { refundByHandOf } from '#shared/cards/refund-by-hand'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { unanswered } from '../../gallery/troubles'
 
 const counter = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
@@ -24,7 +24,7 @@ const desk = (value: object) => ({
   'cardTerminal.desk': { kind: 'snapshot', epoch: 'gallery', revision: 1, value: { ...idle, ...value } },
 })
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'card-terminal/full': {
     ...counter,
     change: driven,

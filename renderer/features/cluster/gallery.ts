@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import { withoutFoyer } from '../../gallery/absent-till'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { loseQuorum, notUp, withStatus } from '../../gallery/troubles'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'starting/full': {
     ...notUp,
     ...withStatus({ phase: 'starting', starting: coded.start.startingNodes() }),

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
-import { type Article, article } from '#shared/codes/goods-contract'
+import { type MerchandiseItem, article } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../stores/terminal'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
@@ -15,13 +15,13 @@ import { codesText, settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 import { typedBasisPoints } from '../../ui/typed-numbers'
 import { useAction } from '../../ui/use-action'
-import { type Problems, useForm } from '../../ui/use-form'
+import { type FormProblems, useForm } from '../../ui/use-form'
 
 const text = codesText.articles
 const { problems: say } = settingsText
 
 /** A new article begins with the tax of the venue's tickets. */
-function draftOf(edited: Article | undefined) {
+function draftOf(edited: MerchandiseItem | undefined) {
   const { tax } = edited ?? useTerminal.getState().welcome?.charges ?? {}
   return {
     articleId: edited?.articleId ?? newId(),
@@ -31,10 +31,10 @@ function draftOf(edited: Article | undefined) {
     taxName: tax?.name ?? '',
   }
 }
-type Draft = ReturnType<typeof draftOf>
+type MerchandiseDraft = ReturnType<typeof draftOf>
 
 /** Adds an article, or changes or removes the `edited` one. */
-export function ArticleForm(props: { edited: Article | undefined; currency: string; onDone(): void }) {
+export function ArticleForm(props: { edited: MerchandiseItem | undefined; currency: string; onDone(): void }) {
   const { edited, currency, onDone } = props
   const [tries] = useState(createTryIds)
   const { field, draft, set, action, submit } = useForm({
@@ -92,13 +92,13 @@ export function ArticleForm(props: { edited: Article | undefined; currency: stri
   )
 }
 
-function articleOf({ articleId, name, price, rate, taxName }: Draft, currency: string): Article {
+function articleOf({ articleId, name, price, rate, taxName }: MerchandiseDraft, currency: string): MerchandiseItem {
   const basisPoints = typedBasisPoints(rate)
   const tax = basisPoints === undefined ? undefined : { name: taxName.trim(), basisPoints }
   return { articleId, name: name.trim(), priceMinor: typedPrice(price.trim(), currency) ?? 0, currency, tax }
 }
 
-function problemsOf({ name, price, rate, taxName }: Draft, currency: string): Problems {
+function problemsOf({ name, price, rate, taxName }: MerchandiseDraft, currency: string): FormProblems {
   const isTaxed = rate.trim() !== ''
   const found = {
     name: textProblem(article.shape.name, name, say),
@@ -106,5 +106,5 @@ function problemsOf({ name, price, rate, taxName }: Draft, currency: string): Pr
     rate: isTaxed && typedBasisPoints(rate) === undefined && say.rate,
     taxName: isTaxed && textProblem(article.shape.name, taxName, say),
   }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
 }

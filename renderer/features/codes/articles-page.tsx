@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Article } from '#shared/codes/goods-contract'
+import type { MerchandiseItem } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -17,13 +17,13 @@ const text = codesText.articles
 export function ArticlesPage() {
   const articles = useTerminal(state => state.welcome?.goods?.articles) ?? []
   const currency = useVenueCurrency()
-  const [edited, setEdited] = useState<Article>()
+  const [edited, setEdited] = useState<MerchandiseItem>()
   return (
     <Page title={text.title} intro={text.intro}>
       <GoodsFormatNotice />
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
         <Card title={text.listTitle} className="max-h-full min-h-0 overflow-hidden">
-          <Table<Article>
+          <Table<MerchandiseItem>
             caption={text.title}
             rows={articles}
             rowKey={({ articleId }) => articleId}

@@ -1,5 +1,5 @@
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const counter = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
 
@@ -14,7 +14,7 @@ const selling =
   ({ answers }: Recording) =>
     Object.assign(answers['system.welcome'], { goods: { ...goods, currency: 'EUR' } })
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'goods/full': {
     ...counter,
     change: selling({ isRaised: true, articles }),

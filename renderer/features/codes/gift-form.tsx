@@ -16,12 +16,12 @@ import { CodeField } from './code-field'
 
 const text = codesText.gifts
 
-interface Draft {
+interface GiftCardDraft {
   code: string
   amount: string
 }
 
-const blank = (): Draft => ({ code: drawGiftCode(), amount: '' })
+const blank = (): GiftCardDraft => ({ code: drawGiftCode(), amount: '' })
 
 /** Issues a gift card, then clears itself for the next one. */
 export function GiftForm({ currency, onDone }: { currency: string; onDone(): void }) {
@@ -62,7 +62,7 @@ export function GiftForm({ currency, onDone }: { currency: string; onDone(): voi
   )
 }
 
-function problemsOf({ code, amount }: Draft, currency: string): Partial<Record<string, string>> {
+function problemsOf({ code, amount }: GiftCardDraft, currency: string): Partial<Record<string, string>> {
   const { problems } = codesText
   const trimmed = code.trim()
   return {

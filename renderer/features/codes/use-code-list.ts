@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react'
 import { useLatest } from '../../ui/use-latest'
 
-interface Part<T> {
+interface CodeListPage<T> {
   found: T[]
   more: boolean
 }
@@ -10,7 +10,7 @@ const partOf = 100
 
 /** A paged list of the codes that begin with the typed text. `ask` must be a stable function. */
 export function useCodeList<T extends { code: string }>(
-  ask: (part: { startsWith: string; after?: string; limit: number }) => Promise<Part<T>>,
+  ask: (part: { startsWith: string; after?: string; limit: number }) => Promise<CodeListPage<T>>,
 ) {
   const [startsWith, setStartsWith] = useState('')
   const {
@@ -19,7 +19,7 @@ export function useCodeList<T extends { code: string }>(
     run,
   } = useLatest(
     useCallback(
-      async (begins: string, before: readonly T[]): Promise<Part<T>> => {
+      async (begins: string, before: readonly T[]): Promise<CodeListPage<T>> => {
         const after = before.at(-1)?.code
         const part = await ask({ startsWith: begins, limit: partOf, ...(after !== undefined && { after }) })
         return { found: [...before, ...part.found], more: part.more }

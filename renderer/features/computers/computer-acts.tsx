@@ -9,7 +9,7 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { reveal } from '../../ui/reveal'
 import { computersText, tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { type Act, actsFor, isNeeded } from './way'
+import { type ComputerAction, actsFor, isNeeded } from './way'
 
 const text = computersText
 
@@ -17,10 +17,10 @@ const text = computersText
 export function ComputerActs({ topology, computer }: { topology: Topology; computer: VenueComputer }) {
   const { id, name, address, version, problem, isThis } = computer
   const [, navigate] = useLocation()
-  const [asked, setAsked] = useState<Act>()
+  const [asked, setAsked] = useState<ComputerAction>()
   const [pauseMs, setPauseMs] = useState<number>()
   const { computers } = terminal
-  const calls: Record<Act, () => Promise<unknown>> = {
+  const calls: Record<ComputerAction, () => Promise<unknown>> = {
     drill: async () => setPauseMs((await computers.drill({ id })).pauseMs),
     main: () => computers.setVotes({ votes: 1, main: id }),
     keep: () => computers.setKeepsData({ id, keepsData: true }),
@@ -28,8 +28,8 @@ export function ComputerActs({ topology, computer }: { topology: Topology; compu
     replace: () => computers.replace({ id }).then(() => navigate('/cluster/tills')),
     stolen: () => computers.reportStolen({ id }),
   }
-  const { state, busy, run } = useAction(async (act: Act) => void (await calls[act]()))
-  function ask(act: Act) {
+  const { state, busy, run } = useAction(async (act: ComputerAction) => void (await calls[act]()))
+  function ask(act: ComputerAction) {
     setAsked(act)
     setPauseMs(undefined)
     const warning = act === 'stolen' && isNeeded(topology, computer) ? `${text.stopsSelling} ` : ''

@@ -1,6 +1,6 @@
 import type { Stop, Topology } from '#shared/computers/topology'
 import { type Recording, recordedAt } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { notUp, signedOut, withStatus } from '../../gallery/troubles'
 import { copy, follower, leader, onlyTill, topologyOf } from './example-topologies'
 
@@ -40,20 +40,20 @@ function spreadNodes({ answers }: Recording, topology: Topology): void {
   }
 }
 
-type Place = Omit<State, 'shows'>
-const health: Place = { path: '/cluster/health' }
-const counter: Place = { path: '/counter/:seated', role: 'cashier' }
-const starting: Place = { ...notUp, ...withStatus({ phase: 'starting' }) }
-const repair = (stage: string): Place => ({ ...starting, remembers: { 'ticketcd.repair': `"${stage}"` } })
+type GalleryLocation = Omit<GalleryState, 'shows'>
+const health: GalleryLocation = { path: '/cluster/health' }
+const counter: GalleryLocation = { path: '/counter/:seated', role: 'cashier' }
+const starting: GalleryLocation = { ...notUp, ...withStatus({ phase: 'starting' }) }
+const repair = (stage: string): GalleryLocation => ({ ...starting, remembers: { 'ticketcd.repair': `"${stage}"` } })
 
-const at = (place: Place, topology: Topology, shows: State['shows']): State => ({
+const at = (place: GalleryLocation, topology: Topology, shows: GalleryState['shows']): GalleryState => ({
   change: recording => spreadNodes(recording, topology),
   ...place,
   answers: { ...place.answers, 'standstill.topology': topology },
   shows,
 })
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'computers/empty': at(
     health,
     topologyOf('one', [leader], { isShared: true }),

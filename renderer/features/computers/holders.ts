@@ -1,7 +1,7 @@
 import type { Topology } from '#shared/computers/topology'
 
 /** A computer that should have the data now. */
-export interface Holder {
+export interface DataNode {
   id: string
   name: string
   isThis: boolean
@@ -14,7 +14,7 @@ export interface Holder {
  * The voters and the copy, where the computers are the cluster. The till's own list of nodes lacks the copy, and can be
  * seconds old. A computer in reserve counts only while a place is vacant, as the old main one does after a take-over.
  */
-export function holdersOf(topology: Topology | undefined): Holder[] {
+export function holdersOf(topology: Topology | undefined): DataNode[] {
   if (!topology?.isShared) return []
   const members = topology.computers.filter(({ role }) => role !== 'till')
   const next = topology.computers

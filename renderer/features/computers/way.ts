@@ -45,15 +45,15 @@ export function saferSentence(topology: Topology): string {
 export const isNeeded = (topology: Topology, computer: VenueComputer): boolean =>
   computer.role === 'voter' && isWorking(computer) && topology.mayFail === 0
 
-export type Act = keyof typeof text.acts
+export type ComputerAction = keyof typeof text.acts
 
 /** What an admin can do with a computer now. Only shutting out a thief may stop the venue. */
-export function actsFor(topology: Topology, computer: VenueComputer): Act[] {
+export function actsFor(topology: Topology, computer: VenueComputer): ComputerAction[] {
   if (!topology.isShared || !topology.canSell || computer.isThroughFirst) return []
   const { role, keepsData, isOn, isThis } = computer
   const isMain = role === 'voter' && votersOf(topology).length === 1
   const isSpare = !isNeeded(topology, computer)
-  const offered: Record<Act, boolean> = {
+  const offered: Record<ComputerAction, boolean> = {
     drill: isWorking(computer) && isSpare,
     main: keepsData && isOn && !isMain,
     keep: !keepsData,
@@ -61,5 +61,5 @@ export function actsFor(topology: Topology, computer: VenueComputer): Act[] {
     replace: !isThis && isSpare,
     stolen: !isThis && !isMain,
   }
-  return (Object.keys(offered) as Act[]).filter(act => offered[act])
+  return (Object.keys(offered) as ComputerAction[]).filter(act => offered[act])
 }

@@ -5,7 +5,7 @@ import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
 import { buyerText } from '../../ui/text'
 import { customersText as text } from '../../ui/text/later'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 
 export type Contact = Record<'name' | 'email' | 'phone' | 'language', string>
 
@@ -15,7 +15,7 @@ const languageOptions = [
 ]
 
 /** @param stored values that are accepted as they are, although an import or another release wrote them differently */
-export function contactProblems(draft: Contact, stored?: Contact): Problems {
+export function contactProblems(draft: Contact, stored?: Contact): FormProblems {
   const sentences = { name: buyerText.nameMissing, email: buyerText.badEmail, phone: buyerText.badPhone }
   const isWrong = (field: keyof typeof sentences) =>
     draft[field] !== stored?.[field] && !personFields.shape[field].safeParse(draft[field].trim()).success
@@ -27,7 +27,7 @@ export function contactProblems(draft: Contact, stored?: Contact): Problems {
 /** Who a customer is, and how to reach them. */
 export function ContactFields(props: {
   draft: Contact
-  problems: Problems
+  problems: FormProblems
   onChange(part: Partial<Contact>): void
   emailHint?: string | undefined
   autoFocus?: boolean

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Erasure, PersonView } from '#shared/customers/records-contract'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const at = '2026-02-03T10:00:00.000Z'
 const zoe = { username: 'zoe', name: 'Zoë Quist', email: 'zoe@example.org', phone: '087 550 4321' }
@@ -30,7 +30,7 @@ const erasure: Erasure = {
   futureTickets: 2,
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'customers/full': {
     path: '/customers',
     answers: { 'customerRecords.list': { customers: [zoe, partner], total: 2 } },

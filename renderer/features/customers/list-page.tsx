@@ -12,7 +12,7 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { keysWaitFor } from '../../ui/next-screen'
 import { Page } from '../../ui/page'
 import { personPath } from '../../ui/paths'
-import { type Column, Table } from '../../ui/table'
+import { type DataTableColumn, Table } from '../../ui/table'
 import { buyerText } from '../../ui/text'
 import { customersText as text } from '../../ui/text/later'
 import { setSearched, useSearched } from './searched'
@@ -22,7 +22,7 @@ import { useIsManager } from './use-is-manager'
 const shownAtFirst = 50
 const shownAtMost = 500
 
-const columns: Column<BuyerName>[] = [
+const columns: DataTableColumn<BuyerName>[] = [
   {
     id: 'name',
     title: text.fields.name,

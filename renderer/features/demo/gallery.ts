@@ -1,17 +1,17 @@
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { useOverlay } from '../../ui/overlay'
 
 const name = 'Róisín Furlong'
 const last = { terminalId: 'T02', eventName: 'The Salt Road', tickets: 2 }
-const withBar = (cashier: object): Pick<State, 'remembers' | 'answers'> => ({
+const withBar = (cashier: object): Pick<GalleryState, 'remembers' | 'answers'> => ({
   remembers: { 'ticketcd.demonstration-bar': 'shown' },
   answers: { 'secondCashier.state': { name, tickets: 14, last, ...cashier } },
 })
 
 const asRealVenue = ({ answers }: Recording) => Object.assign(answers['system.welcome'], { demoUsers: [] })
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'sign-in/real-house': {
     path: '/',
     role: 'nobody',

@@ -1,4 +1,4 @@
-import type { DoorNotice, Entries } from '#shared/door/contract'
+import type { DoorNotice, DoorEntries } from '#shared/door/contract'
 
 /** What the gallery shows of the door on other screens. */
 export const doorAnswers = {
@@ -9,5 +9,5 @@ export const doorAnswers = {
     exceptions: [],
     allowsReentry: true,
     prices: [{ priceType: 'student', name: 'Student', question: '' }],
-  } satisfies Entries,
+  } satisfies DoorEntries,
 }

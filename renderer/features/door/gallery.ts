@@ -1,5 +1,5 @@
 import type { DoorException, DoorState } from '#shared/door/contract'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { doorAnswers } from './example-answers'
 
 const entries = doorAnswers['entries.of']
@@ -31,7 +31,7 @@ const exceptions: DoorException[] = [
   { ...late, scanId: 'b', why: 'refunded', isOverruled: true, by: 'mara' },
 ]
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'door/alone': {
     path: '/door',
     role: 'nobody',

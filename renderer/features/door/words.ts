@@ -1,4 +1,4 @@
-import type { DoorSeat, Passed, Tally } from '#shared/door/contract'
+import type { DoorSeat, Passed, DoorTally } from '#shared/door/contract'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { shortDay, timeOfDay } from '../../ui/dates'
 import { named } from '../../ui/text'
@@ -8,7 +8,7 @@ export const text = laterText.doorText
 
 export const dotted = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
 
-export const tallyWords = ({ sold, came, inside }: Tally, heads: number): string =>
+export const tallyWords = ({ sold, came, inside }: DoorTally, heads: number): string =>
   dotted(text.tally(came, sold), inside < came && text.outside(came - inside), text.heads(heads))
 
 export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>

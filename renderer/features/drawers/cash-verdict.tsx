@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import type { Cause } from '#shared/drawers/causes'
-import { differenceMinor, type Section } from '#shared/drawers/report'
+import type { DiscrepancyCause } from '#shared/drawers/causes'
+import { differenceMinor, type ShiftReportSection } from '#shared/drawers/report'
 import type { Shift } from '#shared/drawers/shift'
 import { Callout } from '../../ui/banner'
 import { orderPath } from '../../ui/paths'
@@ -37,8 +37,8 @@ export function CardsVerdict({ shift, isClosed }: { shift: Shift; isClosed?: boo
 /** Says whether the cash of one currency is right. With `causes`, also what may explain a difference. */
 export function CashVerdict(props: {
   shift: Shift
-  section: Section
-  causes?: readonly Cause[]
+  section: ShiftReportSection
+  causes?: readonly DiscrepancyCause[]
   isClosed?: boolean
 }) {
   const { shift, section, causes, isClosed } = props
@@ -59,7 +59,7 @@ export function CashVerdict(props: {
   )
 }
 
-function Likely({ cause, currency }: { cause: Cause; currency: string }) {
+function Likely({ cause, currency }: { cause: DiscrepancyCause; currency: string }) {
   if (cause.is === 'piece') return text.piece(formatMoney(cause.valueMinor, currency, 'short'))
   if (cause.is === 'outside-shift')
     return text[cause.amountMinor > 0 ? 'takenOutside' : 'paidOutside'](

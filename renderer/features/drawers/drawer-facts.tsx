@@ -1,5 +1,5 @@
 import type { DrawersState } from '#shared/drawers/contract'
-import { type CashSums, type Drawer, safe, tillOf } from '#shared/drawers/shift'
+import { type CashTotals, type Drawer, safe, tillOf } from '#shared/drawers/shift'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
@@ -18,7 +18,7 @@ export function DrawerFacts({ venue, drawer }: { venue: DrawersState; drawer: Dr
   const { number, shift, rest } = drawer
   const timeZone = useTimeZone()
   const now = useNow(60_000)
-  const inWords = (sums: CashSums) =>
+  const inWords = (sums: CashTotals) =>
     listOf(Object.entries({ [venue.currency]: 0, ...sums }).map(([code, minor]) => formatMoney(minor, code)))
   const till = tillOf(shift)
   const facts = shift

@@ -20,13 +20,13 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 import { DrawerFacts } from './drawer-facts'
 import { DrawerStatusTag } from './drawer-status-tag'
 import { FromBackupNote } from './from-backup-note'
-import { type Moved, MovedNote } from './moved-note'
+import { type MovementSummary, MovedNote } from './moved-note'
 import { MovementForm } from './movement-form'
 import { NoSaleForm } from './no-sale-form'
 import { OpeningForm } from './opening-form'
 import { PaperNumbersFirst } from './paper-numbers-form'
 import { InterimReport } from './report/interim-report'
-import { type Act, allowedWith, bringsCash, movementKinds } from './rules/allowed'
+import { type DrawerAction, allowedWith, bringsCash, movementKinds } from './rules/allowed'
 import { ScrollingPage } from './scrolling-page'
 import { ShiftActivity } from './shift-activity'
 import { SpotCountForm } from './spot-count-form'
@@ -34,7 +34,7 @@ import { useStart } from './started'
 import { drawerName } from './words'
 
 /** The key of each act, in the order of the buttons. The first that is allowed is the main one. Those that share a key exclude each other. */
-const keys: Record<Act, Chord> = {
+const keys: Record<DrawerAction, Chord> = {
   open: 'Alt+S',
   putIn: 'Alt+S',
   count: 'Alt+C',
@@ -48,9 +48,9 @@ const keys: Record<Act, Chord> = {
 }
 
 /** What stands below the buttons. */
-type Shown =
+type DrawerPageView =
   | { is: 'open' | 'cashIn' | 'cashOut' | 'spot' | 'noSale' }
-  | { is: 'moved'; moved: Moved }
+  | { is: 'moved'; moved: MovementSummary }
   | { is: 'x'; interim: Interim }
 
 /** One drawer: its shift, and all that can be done with it. */
@@ -64,10 +64,10 @@ export function DrawerPage({
   drawer: Drawer
 }) {
   const [, navigate] = useLocation()
-  const [shown, show] = useState<Shown>()
+  const [shown, show] = useState<DrawerPageView>()
   const leave = () => show(undefined)
   const [tries] = useState(createTryIds)
-  const { state, run } = useAction(async (act: Act) => {
+  const { state, run } = useAction(async (act: DrawerAction) => {
     leave()
     if (act === 'open' || act === 'cashIn' || act === 'cashOut' || act === 'spot' || act === 'noSale')
       return show({ is: act })
@@ -83,10 +83,10 @@ export function DrawerPage({
   const isNew = drawer.number !== safe && !venue.drawers.some(({ number }) => number === drawer.number)
   const allowed = allowedWith(drawer, venue, user)
   const isLocked = useIsLocked('drawer', drawer.number)
-  const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act] && !isLocked)
+  const acts = (Object.keys(keys) as DrawerAction[]).filter(act => allowed[act] && !isLocked)
   useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
   const wished = useDrawerRequest(request => request.act)
-  const beginWished = useEffectEvent((act: Act) => {
+  const beginWished = useEffectEvent((act: DrawerAction) => {
     useDrawerRequest.setState({ act: undefined })
     if (acts.includes(act)) void run(act)
   })

@@ -1,6 +1,6 @@
 import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { refused } from '../../gallery/troubles'
 
 const inUse = ({ answers, drawers }: Recording) => Object.assign(answers, drawers)
@@ -19,9 +19,9 @@ const askingPaper = {
     },
   },
   shows: ({ paperNumbersText }) => paperNumbersText.title,
-} satisfies Partial<State>
+} satisfies Partial<GalleryState>
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'counter/opening': {
     path: '/counter/:seated',
     hasBasket: true,

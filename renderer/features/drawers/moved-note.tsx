@@ -6,12 +6,12 @@ import { drawerPaperText, drawerText } from '../../ui/text/later'
 import { PaperButtons } from './report/paper-buttons'
 import { ReverseButton } from './reverse-button'
 
-export type Moved = Pick<Movement, 'day' | 'number' | 'amountMinor' | 'currency' | 'witness'> & {
+export type MovementSummary = Pick<Movement, 'day' | 'number' | 'amountMinor' | 'currency' | 'witness'> & {
   kind: MadeKind
 }
 
 /** Says that a movement is recorded, and offers its slip. */
-export function MovedNote(props: { moved: Moved; onReversed?(): void; children?: ReactNode }) {
+export function MovedNote(props: { moved: MovementSummary; onReversed?(): void; children?: ReactNode }) {
   const { moved, onReversed, children } = props
   const { day, number, kind, amountMinor, currency } = moved
   const [reversed, setReversed] = useState<number>()

@@ -10,7 +10,7 @@ import {
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { DrawersState } from '#shared/drawers/contract'
-import { isAboveCashOutLimit, type MadeKind, needsReason, type Witness } from '#shared/drawers/movement'
+import { isAboveCashOutLimit, type MadeKind, needsReason, type MovementWitness } from '#shared/drawers/movement'
 import { type Drawer, markOf, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { nobody } from '#shared/users/approvals'
@@ -33,7 +33,7 @@ import { failureSentence } from '../../ui/text/failures'
 import { drawerPaperText, drawerText } from '../../ui/text/later'
 import { useForm } from '../../ui/use-form'
 import { useOwnKeys } from '../../ui/use-own-keys'
-import type { Moved } from './moved-note'
+import type { MovementSummary } from './moved-note'
 import { useAnswer } from './use-answer'
 
 const text = drawerText.movement
@@ -52,7 +52,7 @@ interface MovementProps {
   /** The question that an unlikely movement gets before it is recorded. */
   warningOf?(kind: MadeKind, amountMinor: number): string | false
   onLeave(): void
-  onDone(moved: Moved): void
+  onDone(moved: MovementSummary): void
 }
 
 /** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
@@ -73,12 +73,12 @@ export function MovementForm(props: MovementProps) {
     !mayCall('manager', role) &&
     isAboveCashOutLimit({ kind, amountMinor: minorOf(amount) }, venue.rules)
   const mayBeAlone = (amount: string) => venue.rules.goesOnAlone && !needsWitness(amount)
-  const witnessOf = ({ amount, witness: by }: { amount: string; witness: Witness }) => ({
+  const witnessOf = ({ amount, witness: by }: { amount: string; witness: MovementWitness }) => ({
     pin: by.pin,
     username: by.username || (witnesses[0]?.username ?? (mayBeAlone(amount) ? nobody : '')),
   })
   /** Who stands behind the movement: a supervisor, the cashier alone, or nobody in particular. */
-  const backingOf = (typed: { kind: MadeKind; amount: string; witness: Witness }) => {
+  const backingOf = (typed: { kind: MadeKind; amount: string; witness: MovementWitness }) => {
     if (!needsWitness(typed.amount) && !needsApproval(typed)) return {}
     const witness = witnessOf(typed)
     return witness.username === nobody && mayBeAlone(typed.amount) ? { isAlone: true } : { witness }

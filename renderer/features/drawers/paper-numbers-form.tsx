@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import {
-  type PaperNumbers,
-  type PaperSeries,
+  type DocumentNumbers,
+  type DocumentSeries,
   paperSeries,
   tillSeries,
   typedNumber,
@@ -21,31 +21,31 @@ import { TextField } from '../../ui/field'
 import { useHelpTopic } from '../../ui/help-topic'
 import { basketText, counterText, refusalText } from '../../ui/text'
 import { paperNumbersText as text } from '../../ui/text/later'
-import { type Problems, useChecked } from '../../ui/use-form'
+import { type FormProblems, useChecked } from '../../ui/use-form'
 import { useFormAction } from '../../ui/use-form-action'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { useAnswer } from './use-answer'
 
-interface FormProps {
+interface DocumentNumbersProps {
   takesFocus?: boolean
   onLeave?(): void
 }
 
 /** After a restore without one of the tills, asks for the last numbers on paper in place of a form that takes a number. */
-export function PaperNumbersFirst({ children, ...props }: FormProps & { children?: ReactNode }) {
+export function PaperNumbersFirst({ children, ...props }: DocumentNumbersProps & { children?: ReactNode }) {
   const tills = useDrawers(venue => venue?.asksPaperOf)
   return tills ? <PaperNumbersForm tills={tills} {...props} /> : children
 }
 
-type Typed = Partial<Record<PaperSeries, string>>
+type DocumentNumberInputs = Partial<Record<DocumentSeries, string>>
 
-export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: readonly string[] }) {
+export function PaperNumbersForm({ tills, takesFocus, onLeave }: DocumentNumbersProps & { tills: readonly string[] }) {
   useHelpTopic('counter/cash-drawer#enter-the-last-printed-numbers')
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)
   const isAwaiting = useMissing(missing => missing.tills.length > 0)
-  const [typed, setTyped] = useState<Typed>({})
-  const read = (name: PaperSeries) => typedNumber(terminalId, name, typed[name] ?? '')
+  const [typed, setTyped] = useState<DocumentNumberInputs>({})
+  const read = (name: DocumentSeries) => typedNumber(terminalId, name, typed[name] ?? '')
   // Only these are sent, because another window of this till may sell meanwhile.
   const changed = paperSeries.options.filter(name => name in typed && read(name) !== known?.[name])
   const numbers = Object.fromEntries(changed.map(name => [name, read(name)]))
@@ -56,7 +56,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
     await tries.send(terminal.drawers.goOnAfter, { numbers })
   })
   const { problems, submit } = useChecked(
-    (): Problems => (known ? problemsOf(known, { ...known, ...numbers }) : {}),
+    (): FormProblems => (known ? problemsOf(known, { ...known, ...numbers }) : {}),
     () => known && confirmIfNeeded(named.length > 0 ? text.higher(named) : text.noneHigher, run),
   )
   const root = useOwnKeys<HTMLFormElement>(
@@ -69,7 +69,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
   }, [takesFocus, isRead, root])
 
   const wrong = paperSeries.options.find(name => problems[name])
-  const fields = (legend: string, names: readonly PaperSeries[]) => (
+  const fields = (legend: string, names: readonly DocumentSeries[]) => (
     <fieldset className="grid min-w-0 auto-cols-fr grid-flow-col gap-x-1.5 [&_label]:text-meta">
       <legend className="text-ink-soft text-meta">{legend}</legend>
       {names.map(name => (
@@ -128,8 +128,8 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
   )
 }
 
-function problemsOf(known: PaperNumbers, paper: PaperNumbers): Problems {
-  const problems: Problems = {}
+function problemsOf(known: DocumentNumbers, paper: DocumentNumbers): FormProblems {
+  const problems: FormProblems = {}
   for (const wrong of wrongNumbers(known, paper)) {
     const { what, next } = refusalText.PAPER_NUMBER_WRONG(wrong)
     problems[wrong.series] = `${what} ${next}`

@@ -2,12 +2,12 @@ import { create } from 'zustand'
 
 const shownMs = 12_000
 
-type Start = { is: 'started'; says: string } | { is: 'left' }
+type ShiftStartResult = { is: 'started'; says: string } | { is: 'left' }
 
 /** How the form that starts a shift has ended, for a few seconds. */
-export const useStart = create<{ start?: Start | undefined }>(() => ({}))
+export const useStart = create<{ start?: ShiftStartResult | undefined }>(() => ({}))
 
-export function tellStart(start: Start): void {
+export function tellStart(start: ShiftStartResult): void {
   useStart.setState({ start })
   setTimeout(() => useStart.setState(now => (now.start === start ? { start: undefined } : now)), shownMs)
 }

@@ -1,5 +1,5 @@
 import type { DrawersState } from '#shared/drawers/contract'
-import type { PaperWords } from '#shared/drawers/paper/index'
+import type { DocumentTexts } from '#shared/drawers/paper/index'
 import { timeZoneNow } from '../../stores/terminal'
 import { format, methodWords, named } from '../../ui/text'
 import { drawerPaperText, paperNumbersText } from '../../ui/text/later'
@@ -13,7 +13,7 @@ export const personName = ({ people }: DrawersState, username: string): string =
   (Object.hasOwn(people, username) && people[username]) || username
 
 /** The screen shows a paper of the drawer in the user's language. */
-export const paperWords = ({ people }: DrawersState): PaperWords => ({
+export const paperWords = ({ people }: DrawersState): DocumentTexts => ({
   drawerPaperText,
   paperNumbersText,
   methodWords,

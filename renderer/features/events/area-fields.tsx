@@ -12,7 +12,7 @@ import { eventsText } from '../../ui/text/later'
 import { type AreaDraft, blankArea } from './draft'
 import { planIn } from './on-plan'
 import { PlanSummary } from './plan-summary'
-import type { Problems } from './problems'
+import type { EventProblems } from './problems'
 
 const text = eventsText.areas
 
@@ -22,7 +22,7 @@ export interface AreaFieldsProps {
   /** Shown under the name of the plan. */
   aboutPlan: ReactNode
   choices: EventChoices
-  problems: Problems
+  problems: EventProblems
   /** The number of claimed places in each area. An area that has any cannot be removed. */
   claimed: ReadonlyMap<string, number>
   onAreas(areas: AreaDraft[]): void

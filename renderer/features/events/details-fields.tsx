@@ -17,7 +17,7 @@ import { TextArea } from '../../ui/text-area'
 import { useOpensAt } from '../../ui/use-opens-at'
 import type { EventDraft } from './draft'
 import { closesHint, doorsProblem, typedMinutes } from './field-kinds'
-import type { Problems } from './problems'
+import type { EventProblems } from './problems'
 
 const text = eventsText.details
 
@@ -33,7 +33,7 @@ export interface SeveralDates {
 export interface DetailsFieldsProps {
   details: Details
   choices: EventChoices
-  problems: Problems
+  problems: EventProblems
   /** Places are claimed, so the currency cannot change. */
   currencyFixed: boolean
   /** The event is on a hall's plan, which says where it is. */

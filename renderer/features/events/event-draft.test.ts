@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Inventory } from '#shared/events/contract'
 import { copyOf, draftOf, type EventDraft, emptyDraft, type TicketDraft } from './draft'
-import { draftProblems, type Standing } from './problems'
+import { draftProblems, type SavedEventStatus } from './problems'
 import { areaFrom, detailsFrom, ticketFrom } from './reading'
 import { makeEvent, stepsBetween } from './steps'
 
@@ -157,7 +157,7 @@ describe('the form of an event', () => {
 
   it('refuses a sale that closes days after the event, unless it is saved that way', () => {
     const late = edited(draft => Object.assign(draft.details, { salesUntil: '2026-08-20T10:00' }))
-    const wrongIn = (saved: Standing) =>
+    const wrongIn = (saved: SavedEventStatus) =>
       Object.keys(draftProblems(late, { nowMs, timeZone, standing: saved }))
     const all = [{ claimed: new Map() }, standing, { ...standing, closesLate: true }]
     expect(all.map(wrongIn)).toEqual([['salesUntil'], ['salesUntil'], []])

@@ -9,13 +9,13 @@ import type { EventDraft } from './draft'
 import { HallField } from './hall-field'
 import { licenceFor, planIn } from './on-plan'
 import { PassDays } from './pass-days'
-import { draftProblems, type Problems, type Standing, startProblem } from './problems'
+import { draftProblems, type EventProblems, type SavedEventStatus, startProblem } from './problems'
 import { TicketFields } from './ticket-fields'
 
 export interface EventFormProps {
   draft: EventDraft
   choices: EventChoices
-  standing: Standing
+  standing: SavedEventStatus
   /** Ticket types that are already saved. */
   made: ReadonlySet<string>
   /** The whole form is read-only. */
@@ -23,7 +23,7 @@ export interface EventFormProps {
   /** Shown beside the details. */
   aside?: ReactNode
   /** A new event can have several dates. The form's times are then those of the first. */
-  dates?: SeveralDates & { problems: Problems; card(problems: Problems): ReactNode }
+  dates?: SeveralDates & { problems: EventProblems; card(problems: EventProblems): ReactNode }
   /** Shown above the details. */
   notice?: ReactNode
   /** Shown under the name of the hall's plan. */
@@ -40,7 +40,7 @@ export function EventForm(props: EventFormProps) {
   const { draft, choices, standing, made, dates, locked = false, aside, bar, onDraft, onSend } = props
   const timeZone = useTimeZone()
   const isNew = standing.start === undefined
-  const findProblems = (): Problems => {
+  const findProblems = (): EventProblems => {
     const { isPublished } = planIn(choices, draft.plan) ?? {}
     const licence = licenceFor(choices, draft)
     const { start, ...others } = draftProblems(draft, { nowMs: Date.now(), timeZone, standing, licence })
@@ -56,7 +56,7 @@ export function EventForm(props: EventFormProps) {
   // No other date would do either, so this is said before Save.
   const { longOver } = eventsText.problems
   const isLongOver = startProblem(draft.details.start, standing, Date.now(), timeZone) === longOver
-  const problems: Problems = isLongOver ? { ...found, start: longOver } : found
+  const problems: EventProblems = isLongOver ? { ...found, start: longOver } : found
   const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
   // A plan gives the places, so the prices come first then.
   const places = (

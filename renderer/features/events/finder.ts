@@ -4,14 +4,14 @@ import { productionOf } from '#shared/events/production-of'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { dayAndYear, timeOfDay } from '../../ui/dates'
-import { type Found, mostOfAKind } from '../../ui/finder'
+import { type SearchResult, mostOfAKind } from '../../ui/finder'
 import { productionPath, productionReportPath } from '../../ui/paths'
 import { productionText as text } from '../../ui/text/later'
 import { layoutPath } from '../halls/paths'
 import { groupedBy } from './production/grouped'
 
 /** The page and the report of each coming production of this name, or else of the past ones, and the plans of each such hall. */
-export async function findInProgramme(typed: string): Promise<Found[]> {
+export async function findInProgramme(typed: string): Promise<SearchResult[]> {
   const { schedule, plans } = await terminal.events.choices()
   const coming = schedule.filter(({ name }) => answersTo(typed, name))
   // A past event has to be loaded, so the past is asked only if nothing comes.

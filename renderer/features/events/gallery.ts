@@ -1,6 +1,6 @@
 import type { Production } from '#shared/events/productions'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { layout } from '../../gallery/troubles'
 
 /** The recorded show as a run of 400 nights, with a single event of its name. */
@@ -27,7 +27,7 @@ function longRun({ seated }: Recording): Production {
   }
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'production/long-run': {
     path: '/manage/productions/run',
     change: recording => Object.assign(recording.answers, { 'events.production': longRun(recording) }),

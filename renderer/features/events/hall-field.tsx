@@ -2,7 +2,7 @@ import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import { Select } from '../../ui/select'
 import { eventsText } from '../../ui/text/later'
 import type { EventDraft } from './draft'
-import { type LayoutId, onPlan, planIn } from './on-plan'
+import { type EventLayoutId, onPlan, planIn } from './on-plan'
 
 const text = eventsText.plan
 
@@ -13,7 +13,7 @@ interface HallFieldProps {
   onDraft(draft: EventDraft): void
 }
 
-const keyOf = (layout: LayoutId | undefined) => (layout ? `${layout.hallId}/${layout.layoutId}` : '')
+const keyOf = (layout: EventLayoutId | undefined) => (layout ? `${layout.hallId}/${layout.layoutId}` : '')
 
 /** Chooses the hall and layout of a new event, and so its location, places and tickets. */
 export function HallField({ draft, choices, problem, onDraft }: HallFieldProps) {

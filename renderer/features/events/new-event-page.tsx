@@ -11,7 +11,7 @@ import { eventsText, productionText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
 import { copyOf, draftOf } from './draft'
 import { NewEvent } from './new-event'
-import { firstDraft, fittingItsPlan, type LayoutId } from './on-plan'
+import { firstDraft, fittingItsPlan, type EventLayoutId } from './on-plan'
 import { useChoices } from './use-choices'
 
 const text = eventsText
@@ -22,7 +22,7 @@ interface NewEventPageProps {
   /** The copy gets a pattern of dates, and keeps the distance of the original's other times. */
   isSeries?: boolean
   /** The layout to begin with. */
-  layout?: LayoutId
+  layout?: EventLayoutId
 }
 
 /** The form for a new event. */

@@ -21,7 +21,7 @@ import { ChargesChange } from './production/charges-change'
 import { DatesCard } from './production/dates-card'
 import { OverlapQuestion } from './production/overlap-question'
 import { kinOf } from './production/placing'
-import { isDay, type Series, withFirstDay } from './production/series'
+import { isDay, type EventSeries, withFirstDay } from './production/series'
 import { type CreationRequest, useCreation } from './production/use-creation'
 import { useDates } from './production/use-dates'
 import { totalsOf } from './totals'
@@ -32,15 +32,15 @@ const nothingStands = { claimed: new Map<string, number>() }
 const nothingMade = new Set<string>()
 
 /** What was typed into the form. */
-interface Typed {
+interface NewEventInputs {
   edited: EventDraft
   /** The start that its other times belong to, while its own is empty or half typed. */
   lastStart: string
-  pattern: Series
+  pattern: EventSeries
   isSeveral: boolean
   keepsBlocks: boolean
 }
-const useUnsaved = unsavedDrafts<Typed>()
+const useUnsaved = unsavedDrafts<NewEventInputs>()
 
 interface NewEventProps {
   /** Names what the form began with. What is typed waits under it while another screen is open. */
@@ -61,7 +61,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
   const played = isSeries ? kinOf(first, choices.schedule, original?.event).performances : []
   const [begins, ...later] = played.map(({ start }) => dayKey(start, timeZone)).sort()
   const run = begins ? { begins, dayAfter: daysAfter(later.at(-1) ?? begins, 1) } : undefined
-  const [blank] = useState<Typed>({
+  const [blank] = useState<NewEventInputs>({
     edited: first,
     lastStart: original ? localAt(Date.parse(original.event.start), timeZone) : '',
     pattern: { pattern: '', first: today, run, until: '', dropped: [] },
@@ -73,7 +73,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
   const firstPlan = blank.edited.plan
   const forget = () => setUnsaved(() => undefined)
   const { question, dismiss, done, hasSent, ...creation } = useCreation(forget)
-  const change = (changed: Partial<Typed>) => {
+  const change = (changed: Partial<NewEventInputs>) => {
     dismiss()
     setUnsaved((before = blank) => ({ ...before, ...changed }))
   }
@@ -94,7 +94,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
 
   const send = async (request: CreationRequest, isAnswered = false) =>
     (await creation.run(request, isAnswered)) || onFailed()
-  const onSeries = (next: Series) => change({ pattern: next })
+  const onSeries = (next: EventSeries) => change({ pattern: next })
   const onSeveral = (isOn: boolean) => {
     const day = draft.details.start.slice(0, 10)
     const beginsThen = isOn && pattern.pattern === '' && isDay(day)

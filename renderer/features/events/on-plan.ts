@@ -12,9 +12,9 @@ import {
   type TicketDraft,
 } from './draft'
 
-export type LayoutId = Pick<PlanVersionId, 'hallId' | 'layoutId'>
+export type EventLayoutId = Pick<PlanVersionId, 'hallId' | 'layoutId'>
 
-export const isSameLayout = (a: LayoutId, b: LayoutId): boolean =>
+export const isSameLayout = (a: EventLayoutId, b: EventLayoutId): boolean =>
   a.hallId === b.hallId && a.layoutId === b.layoutId
 
 export const planIn = ({ plans }: EventChoices, id: PlanVersionId | undefined): PlanChoice | undefined =>
@@ -27,11 +27,11 @@ export function licenceFor(choices: EventChoices, { plan, details }: EventDraft)
   return licence && { ...licence, seats: 0 }
 }
 
-export const publishedIn = ({ plans }: EventChoices, id: LayoutId | undefined): PlanChoice | undefined =>
+export const publishedIn = ({ plans }: EventChoices, id: EventLayoutId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.isPublished)
 
 /** The draft of a new event: on `layout`, else in the venue's hall if it has only one. */
-export function firstDraft(choices: EventChoices, layout?: LayoutId): EventDraft {
+export function firstDraft(choices: EventChoices, layout?: EventLayoutId): EventDraft {
   const published = choices.plans.filter(plan => plan.isPublished)
   const isOneHall = new Set(published.map(plan => plan.hallId)).size === 1
   const plan = layout ? publishedIn(choices, layout) : isOneHall ? published[0] : undefined

@@ -4,7 +4,7 @@ import { Chip } from '../../ui/chip'
 import { shortDay } from '../../ui/dates'
 import { eventsText } from '../../ui/text/later'
 import { daysOf, type EventDraft, type TicketDraft } from './draft'
-import type { Problems } from './problems'
+import type { EventProblems } from './problems'
 
 const text = eventsText.passes
 
@@ -15,7 +15,7 @@ export function PassDays({
   onDraft,
 }: {
   draft: EventDraft
-  problems: Problems
+  problems: EventProblems
   onDraft(draft: EventDraft): void
 }) {
   const timeZone = useTimeZone()

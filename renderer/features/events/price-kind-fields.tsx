@@ -3,14 +3,14 @@ import { NumberField } from '../../ui/number-field'
 import { Select } from '../../ui/select'
 import { eventsText } from '../../ui/text/later'
 import type { KindDraft } from './price-kinds'
-import type { Problems } from './problems'
+import type { EventProblems } from './problems'
 
 const text = eventsText.priceTypes
 const rules = ['each', 'party', 'fromCount'] as const
 
 interface PriceKindFieldsProps {
   draft: KindDraft
-  problems: Problems
+  problems: EventProblems
   /** Only the name can change. */
   isRuleFixed?: boolean
   onDraft(draft: KindDraft): void

@@ -5,7 +5,7 @@ import { newIdFor } from '#shared/halls/ids'
 import { typedCount } from '../../ui/number-field'
 import { eventsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
-import type { Problems } from './problems'
+import type { EventProblems } from './problems'
 
 const text = eventsText.priceTypes
 /** So many price types have a key at the counter. */
@@ -24,7 +24,7 @@ export const kindDraftOf = ({ name, party, fromCount }: ListEntry = { name: '' }
   count: String(party ?? fromCount ?? ''),
 })
 
-export function kindProblems({ name, rule, count }: KindDraft, others: readonly ListEntry[]): Problems {
+export function kindProblems({ name, rule, count }: KindDraft, others: readonly ListEntry[]): EventProblems {
   const isTaken = others.some(other => isSameName(other.name, name))
   const ofName = textProblem(price.shape.name, name.trim(), eventsText.problems)
   const number = rule === 'each' ? undefined : price.shape[rule].unwrap()

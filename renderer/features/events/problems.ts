@@ -11,10 +11,10 @@ import { type AreaDraft, daysOf, type EventDraft, type TicketDraft } from './dra
 import { fieldKinds } from './field-kinds'
 
 /** What is wrong with an event's form, by the name of the field. */
-export type Problems = Partial<Record<string, string>>
+export type EventProblems = Partial<Record<string, string>>
 
 /** Limits from the saved event: a past start may stay, and an area cannot have fewer places than are claimed. */
-export interface Standing {
+export interface SavedEventStatus {
   start?: string
   claimed: ReadonlyMap<string, number>
   /** Their places may stay, even if the hall's licence has been lowered since. */
@@ -33,7 +33,7 @@ const { shape: area } = newStandingArea
 const { shape: type } = newTicketType
 
 /** Why a start cannot be saved. */
-export function startProblem(local: string, standing: Standing, nowMs: number, timeZone: string) {
+export function startProblem(local: string, standing: SavedEventStatus, nowMs: number, timeZone: string) {
   const start = instantAt(local, timeZone)
   if (start === undefined) return text.start
   if (start <= nowMs) return local === standing.start ? undefined : text.past
@@ -55,9 +55,9 @@ export function draftProblems(
     timeZone,
     standing,
     licence,
-  }: { nowMs: number; timeZone: string; standing: Standing; licence?: PlanChoice['licence'] },
-): Problems {
-  const problems: Problems = {}
+  }: { nowMs: number; timeZone: string; standing: SavedEventStatus; licence?: PlanChoice['licence'] },
+): EventProblems {
+  const problems: EventProblems = {}
   const { details, areas, tickets } = draft
   const say = (field: string, sentence: string | undefined) => {
     if (sentence) problems[field] ??= sentence
@@ -111,7 +111,7 @@ const standingPlaces = (areas: readonly AreaDraft[]) =>
   areas.reduce((sum, { kind, capacity }) => sum + (kind === 'seated' ? 0 : (typedCount(capacity) ?? 0)), 0)
 
 function priceProblems(
-  problems: Problems,
+  problems: EventProblems,
   n: number,
   ticket: TicketDraft,
   { columns, details }: EventDraft,

@@ -1,4 +1,4 @@
-import { type Sale, type SaleState, saleStateOf } from '#shared/events/sale-state'
+import { type EventSalePeriod, type SaleState, saleStateOf } from '#shared/events/sale-state'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { dayAndTime } from '../../ui/dates'
@@ -7,7 +7,7 @@ import { eventsText as text } from '../../ui/text/later'
 const tones: Partial<Record<SaleState, Tone>> = { 'on-sale': 'ok', closed: 'warn', cancelled: 'danger' }
 
 /** Whether an event is being sold at `now`, and if not, why. */
-export function SaleTag({ sale, now, isSoldOut = false }: { sale: Sale; now: number; isSoldOut?: boolean }) {
+export function SaleTag({ sale, now, isSoldOut = false }: { sale: EventSalePeriod; now: number; isSoldOut?: boolean }) {
   const timeZone = useTimeZone()
   const state = saleStateOf(sale, now)
   if (state === 'not-yet') return <Tag>{text.opens(dayAndTime(sale.salesFrom ?? now, now, timeZone))}</Tag>

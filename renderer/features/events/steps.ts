@@ -6,9 +6,9 @@ import { typedCount } from '../../ui/number-field'
 import { type EventDraft, saysTheSame, type TicketDraft } from './draft'
 import { areaFrom, detailsFrom, priceFrom, ticketFrom } from './reading'
 
-type Events = TerminalClient['events']
+type EventsClient = TerminalClient['events']
 /** One change to an event, sent as its own call. Repeating it has no further effect. */
-export type Step = (events: Events) => Promise<unknown>
+export type EventEditStep = (events: EventsClient) => Promise<unknown>
 
 /**
  * Creates an event. `first` is the draft of the first try. If that try succeeded but its answer was lost, the event
@@ -16,7 +16,7 @@ export type Step = (events: Events) => Promise<unknown>
  * @returns the event's id
  */
 export async function makeEvent(
-  events: Events,
+  events: EventsClient,
   step: Pick<Input<'events', 'create'>, 'status' | 'blocksOf'> &
     ({ operationId: string; eventId: string } | { productionId: string }),
   { first, sent }: Record<'first' | 'sent', EventDraft>,
@@ -47,8 +47,8 @@ export function stepsBetween(
   seen: EventDraft,
   wanted: EventDraft,
   timeZone: string,
-): Step[] {
-  const steps: Step[] = []
+): EventEditStep[] {
+  const steps: EventEditStep[] = []
   if (!saysTheSame(seen.details, wanted.details)) {
     const details = { seen: detailsFrom(seen, timeZone), wanted: detailsFrom(wanted, timeZone) }
     steps.push(events => events.edit({ eventId, ...details }))
@@ -70,9 +70,9 @@ export function stepsBetween(
   return steps
 }
 
-function areaSteps(eventId: string, seen: EventDraft, wanted: EventDraft): Step[] {
+function areaSteps(eventId: string, seen: EventDraft, wanted: EventDraft): EventEditStep[] {
   const [, kept, added] = parted(seen.areas, wanted.areas, ({ areaId }) => areaId)
-  const steps = added.map((area): Step => {
+  const steps = added.map((area): EventEditStep => {
     const made = areaFrom(area)
     return events => events.addArea({ eventId, area: made })
   })
@@ -95,9 +95,9 @@ function ticketSteps(
     seen,
     wanted,
   }: Record<'before' | 'after', TicketDraft> & Record<'seen' | 'wanted', EventDraft>,
-): Step[] {
+): EventEditStep[] {
   const of = { eventId, type: after.type }
-  const steps: Step[] = []
+  const steps: EventEditStep[] = []
   if (
     before.name !== after.name ||
     before.note !== after.note ||
@@ -116,7 +116,7 @@ function ticketSteps(
     steps.push(events => events.setLimit({ ...of, ...limits }))
   }
   const { currency } = wanted.details
-  const gone: Step[] = []
+  const gone: EventEditStep[] = []
   for (const column of wanted.columns) {
     const { priceType } = column
     const was = before.prices[priceType]?.trim() ?? ''

@@ -9,7 +9,7 @@ import { NumberField } from '../../ui/number-field'
 import { SuggestField } from '../../ui/suggest-field'
 import { eventsText } from '../../ui/text/later'
 import type { EventDraft, TicketDraft } from './draft'
-import type { Problems } from './problems'
+import type { EventProblems } from './problems'
 import { SellsChips } from './sells-chips'
 
 const text = eventsText.tickets
@@ -134,7 +134,7 @@ function TicketDetails({
 export interface TicketFieldsProps {
   draft: EventDraft
   choices: EventChoices
-  problems: Problems
+  problems: EventProblems
   /** Ticket types that are already saved. Their area or zones cannot change. */
   made: ReadonlySet<string>
   onDraft(draft: EventDraft): void

@@ -19,8 +19,8 @@ import { stepsBetween } from './steps'
 const shownWithinMs = 1_000
 
 /** The event when editing began, and the edited draft. */
-type Edited = Record<'seen' | 'wanted', EventDraft>
-const useUnsaved = unsavedDrafts<Edited>(({ seen, wanted }) => !saysTheSame(seen, wanted))
+type EventDraftEdit = Record<'seen' | 'wanted', EventDraft>
+const useUnsaved = unsavedDrafts<EventDraftEdit>(({ seen, wanted }) => !saysTheSame(seen, wanted))
 
 /** The edits of an event's form, and their saving: to the event, and to `others` of its production. */
 export function useSaving(event: Event, others: readonly Scheduled[], onSaved: () => void) {
@@ -34,19 +34,19 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
     edited !== undefined && gapFillers(edited.seen, edited.wanted).length > 0,
   )
   const [reach, setReach] = useState(usualReach)
-  const changesIn = ({ seen, wanted }: Edited) =>
+  const changesIn = ({ seen, wanted }: EventDraftEdit) =>
     sharedChanges(seen, wanted, reach.gaps && lacking.length > 0)
   const [overlaps, setOverlaps] = useState<Overlap[]>([])
   /** `skipped`: how many chosen performances could not get the prices. */
   const [saved, setSaved] = useState<{ skipped: number }>()
-  const edit = (next: Edited | undefined) => {
+  const edit = (next: EventDraftEdit | undefined) => {
     setSaved(undefined)
     setOverlaps([])
     setEdited(() => next)
     if (!next) setReach(usualReach)
   }
 
-  const overlapsAfter = async ({ seen, wanted }: Edited) => {
+  const overlapsAfter = async ({ seen, wanted }: EventDraftEdit) => {
     const fields = ['start', 'end', 'location'] as const
     if (fields.every(field => seen.details[field] === wanted.details[field])) return []
     const { schedule } = await terminal.events.choices()
@@ -55,7 +55,7 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
       schedule.filter(one => one.eventId !== eventId),
     )
   }
-  const share = async (form: Edited) => {
+  const share = async (form: EventDraftEdit) => {
     const { words, tickets, prices, missing, newTickets, hasTexts, hasPrices } = changesIn(form)
     if (others.length === 0) return []
     if (hasTexts && reach.words) await terminal.events.editProduction({ productionId, words, tickets })

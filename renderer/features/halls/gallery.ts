@@ -1,6 +1,6 @@
 import { packPlan, unpackPlan } from '#shared/halls/packed'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { arabicTitle, layout, longTitle, refused } from '../../gallery/troubles'
 
 const path = `/manage/halls/${layout}`
@@ -26,7 +26,7 @@ function loseZones({ answers }: Recording) {
     version.state = 'draft'
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'halls/full': { path: '/manage/halls', change: editElsewhere, shows: ({ hallsText }) => hallsText.move },
   'halls/empty': {
     path: '/manage/halls',

@@ -12,7 +12,7 @@ import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
 import { helpText as text } from '../../ui/text/later'
 import './help.css'
-import { contents, type Part, pageAsHtml, type Spot, spotAt } from './manual'
+import { contents, type ManualSection, pageAsHtml, type ManualLocation, spotAt } from './manual'
 import { excerptOf, partsWith } from './search'
 
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
@@ -38,14 +38,14 @@ export function HelpDialog() {
     ),
   )
   /** Each visit, with the search that led to it. */
-  const [followed, setFollowed] = useState<(Spot & { asked: string })[]>([])
+  const [followed, setFollowed] = useState<(ManualLocation & { asked: string })[]>([])
   const last = followed.at(-1)
   const spot = last ?? first
   const [words, setWords] = useState(useOverlay.getState().text)
   const search = useRef<HTMLInputElement>(null)
   const body = useRef<HTMLDivElement>(null)
   const found = words.trim() ? partsWith(words) : undefined
-  const open = (next: Spot) => show([...followed, { ...next, asked: words }])
+  const open = (next: ManualLocation) => show([...followed, { ...next, asked: words }])
   function show(visits: typeof followed, asked = '') {
     setFollowed(visits)
     setWords(asked)
@@ -84,9 +84,9 @@ export function HelpDialog() {
 }
 
 /** How far each visit was scrolled when the reader followed a link, for *Back*. */
-const leftAt = new WeakMap<Spot, number>()
+const leftAt = new WeakMap<ManualLocation, number>()
 
-function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
+function Page({ spot, onOpen }: { spot: ManualLocation; onOpen(spot: ManualLocation): void }) {
   const article = useRef<HTMLElement>(null)
   useEffect(() => {
     const top = leftAt.get(spot)
@@ -116,7 +116,7 @@ function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
   )
 }
 
-function Found({ parts, asked, onOpen }: { parts: Part[]; asked: string; onOpen(spot: Spot): void }) {
+function Found({ parts, asked, onOpen }: { parts: ManualSection[]; asked: string; onOpen(spot: ManualLocation): void }) {
   if (parts.length === 0) return <p className={`${bodyLook} text-ink-soft`}>{text.nothing}</p>
   return (
     <ul lang="en" className={bodyLook}>

@@ -44,7 +44,7 @@ export function pageAsHtml(page: string): string {
 const textOf = (page: string) => (texts[`${docs}${page}.md`] ?? '').split('\n## For engineers')[0] ?? ''
 
 /** A part of a page, from one heading to the next. `place` counts the page's headings from 0. */
-export interface Part {
+export interface ManualSection {
   page: string
   place: number
   pageTitle: string
@@ -54,12 +54,12 @@ export interface Part {
 }
 
 /** A page, scrolled to one of its headings. */
-export type Spot = Pick<Part, 'page' | 'place'>
+export type ManualLocation = Pick<ManualSection, 'page' | 'place'>
 
 /** Where an address such as `office/codes#add-an-article` leads. Anchors are made of headings as GitHub makes them. */
-export function spotAt(address: string): Spot {
+export function spotAt(address: string): ManualLocation {
   const [page = contents, anchor] = address.split('#')
-  const anchorOf = ({ title }: Part) =>
+  const anchorOf = ({ title }: ManualSection) =>
     title
       .toLowerCase()
       .replace(/[^\p{L}\d -]/gu, '')
@@ -70,8 +70,8 @@ export function spotAt(address: string): Spot {
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
 export const parts = pages.filter(page => page !== contents).flatMap(partsOf)
 
-function partsOf(page: string): Part[] {
-  const found: Part[] = []
+function partsOf(page: string): ManualSection[] {
+  const found: ManualSection[] = []
   for (const token of new Marked().lexer(textOf(page))) {
     const last = found.at(-1)
     if (token.type === 'heading') {

@@ -1,7 +1,7 @@
 import MiniSearch from 'minisearch'
 import { stemmer } from 'stemmer'
 import { askedAs } from './asked-as'
-import { type Part, parts, spotAt } from './manual'
+import { type ManualSection, parts, spotAt } from './manual'
 
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
 /** Other venues' words for what the manual calls by one name. */
@@ -46,7 +46,7 @@ const index = new MiniSearch({
 index.addAll(parts.map((part, id) => ({ ...part, id })))
 
 /** The parts that name a key, such as `Alt S`, or else have every word in any form, or a word that begins so; the best first. */
-export function partsWith(words: string): Part[] {
+export function partsWith(words: string): ManualSection[] {
   const key = `\`${words
     .trim()
     .toLowerCase()
@@ -78,7 +78,7 @@ export function partsWith(words: string): Part[] {
   )
   // The reference is for programmers, and must not crowd out what the staff looks for.
   const definesCommand = (text: string) => asked.includes('-') && text.includes(`\n| \`${asked}\``)
-  const isReference = (part: Part) =>
+  const isReference = (part: ManualSection) =>
     Number(part.page.startsWith('reference/') && !definesCommand(part.words))
   const ranked = found
     .flatMap(({ id }) => parts[id] ?? [])
@@ -86,7 +86,7 @@ export function partsWith(words: string): Part[] {
   return [...new Set([...partsAskedAs(asked), ...ranked])].slice(0, 12)
 }
 
-function partsAskedAs(words: string): Part[] {
+function partsAskedAs(words: string): ManualSection[] {
   return Object.entries(askedAs)
     .filter(([, phrases]) => phrases.map(stemsOf).includes(stemsOf(words)))
     .map(([address]) => spotAt(address))
@@ -94,7 +94,7 @@ function partsAskedAs(words: string): Part[] {
 }
 
 /** The part's first sentence, or row of a table, that has the most of the words. */
-export function excerptOf({ words }: Part, asked: string): string {
+export function excerptOf({ words }: ManualSection, asked: string): string {
   const stems = wordsIn(asked).map(stemmer)
   const hits = (sentence: string) => stems.filter(stem => ` ${stemsOf(sentence)}`.includes(` ${stem}`)).length
   return words

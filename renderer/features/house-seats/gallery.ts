@@ -1,13 +1,13 @@
 import { Refusal } from '#shared/contract/refusals'
 import { usualHoldRules } from '#shared/house-seats/rules'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { exampleList } from '../waiting/example-lists'
 
 const names = { 'Reviewers, press night': 'Premiere' }
 const path = '/tonight/:seated/holds'
 const answers = { 'waiting.list': exampleList }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'house-seats/full': { path, names, shows: ({ houseSeatsText }) => houseSeatsText.list },
   'house-seats/empty': {
     path: '/tonight/:standing/holds',

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { EventSummary } from '#shared/events/contract'
-import type { Guest, Hold } from '#shared/house-seats/contract'
+import type { Guest, HouseSeatHold } from '#shared/house-seats/contract'
 import { type ListedGuest, longestName } from '#shared/house-seats/guest-cells'
 import { guestKey, guestsAtOnce, listedByName, readGuestLines } from '#shared/house-seats/guest-lines'
 import { maySell, ruleOf } from '#shared/house-seats/rules'
@@ -23,9 +23,9 @@ import { holdName } from './hold-name'
 import { ReadGuests } from './read-guests'
 
 const text = laterText.guestListsText
-const keyOf = ({ why }: Hold) => JSON.stringify(why)
+const keyOf = ({ why }: HouseSeatHold) => JSON.stringify(why)
 /** A place that comes back to a hold which is over stays in it for some seconds. */
-const isOver = ({ releaseAt }: Hold['why']) => releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
+const isOver = ({ releaseAt }: HouseSeatHold['why']) => releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
 
 /** By performance, the hold that its last guests took. */
 const lastUsed = new Map<string, string>()

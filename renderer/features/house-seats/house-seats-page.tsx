@@ -33,12 +33,12 @@ import { HoldMap } from './hold-map'
 import { releaseQuestion } from './release-question'
 import { RulesCard } from './rules-card'
 import { partOf, whyAt } from './selection'
-import { type Outcome, SelectionCard } from './selection-card'
+import { type HouseSeatOutcome, SelectionCard } from './selection-card'
 import { Selectors } from './selectors'
 
 const text = laterText.houseSeatsText
 const tries = createTryIds()
-interface Selection {
+interface HouseSeatSelection {
   places: readonly AreaPlace[]
   leftOut: readonly AreaPlace[]
   terms: readonly BlockWhy[]
@@ -46,7 +46,7 @@ interface Selection {
   /** What was typed under *How many of them*. */
   part: string
 }
-const nothing: Selection = { places: [], leftOut: [], terms: [], isFromList: false, part: '' }
+const nothing: HouseSeatSelection = { places: [], leftOut: [], terms: [], isFromList: false, part: '' }
 
 /** A performance's house seats: the map on the left, and the holds or the selection on the right. */
 export function HouseSeatsPage({ event: { eventId } }: { event: EventSummary }) {
@@ -64,14 +64,14 @@ function EventHouseSeats({ inventory, revision }: { inventory: PlannedInventory;
   const [{ places: selected, leftOut, terms, isFromList, part }, setSelection] = useState(nothing)
   const some = typedCount(part)
   const places = some && some < selected.length ? partOf(inventory.plan, selected, some) : selected
-  const [outcome, setOutcome] = useState<Outcome>()
+  const [outcome, setOutcome] = useState<HouseSeatOutcome>()
   const [showsRules, setShowsRules] = useState(false)
   const form = useRef<HTMLFormElement>(null)
   const root = useOwnKeys<HTMLDivElement>({ 'Ctrl+H': () => form.current?.querySelector('input')?.focus() })
 
   function onSelect(
     wanted: readonly AreaPlace[],
-    how: Partial<Pick<Selection, 'leftOut' | 'isFromList'>> = {},
+    how: Partial<Pick<HouseSeatSelection, 'leftOut' | 'isFromList'>> = {},
   ) {
     const whys = wanted.flatMap(place => whyAt(inventory, place) ?? [])
     setSelection({
@@ -83,7 +83,7 @@ function EventHouseSeats({ inventory, revision }: { inventory: PlannedInventory;
     })
     setOutcome(undefined)
   }
-  function onDone(done?: Outcome) {
+  function onDone(done?: HouseSeatOutcome) {
     setSelection(nothing)
     setOutcome(done)
     const field = root.current?.querySelector('input')

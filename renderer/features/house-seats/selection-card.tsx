@@ -34,7 +34,7 @@ import { placesInWords, ticketsFor } from './selection'
 const text = laterText.houseSeatsText
 const tries = createTryIds()
 
-export interface Outcome {
+export interface HouseSeatOutcome {
   what: string
   next?: string
   isWhole?: boolean
@@ -56,7 +56,7 @@ interface SelectionCardProps {
   isFromList: boolean
   hasRun: boolean
   form: Ref<HTMLFormElement>
-  onDone(outcome?: Outcome): void
+  onDone(outcome?: HouseSeatOutcome): void
 }
 
 /** What can be done with the selected places: free ones are held; held ones are sold, changed or released. */
@@ -87,7 +87,7 @@ export function SelectionCard({
   const isWhole = isAll && isFromList
   usePageKeys({ Escape: () => onDone() }, { keepsFocus: true })
 
-  const { state, busy, run } = useAction(async (act: () => Promise<Outcome>) => onDone(await act()))
+  const { state, busy, run } = useAction(async (act: () => Promise<HouseSeatOutcome>) => onDone(await act()))
   const heldAs = terms.map(holdName).join('; ')
   const askChange = (wanted: BlockTerms) =>
     !isFromList &&

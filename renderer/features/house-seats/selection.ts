@@ -2,7 +2,7 @@ import { type BlockWhy, rangesOf, slotsOf } from '#shared/selling/block'
 import { canBeTaken } from '#shared/selling/occupancy'
 import { offerForZone, offersOf, priceFor } from '../../sale/rules/offers'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
-import { areaOf, type Plan, seatAt } from '../../seat-plan/plan'
+import { areaOf, type SeatPlan, seatAt } from '../../seat-plan/plan'
 import type { PlannedInventory } from '../../stores/inventory'
 import { timeZoneNow } from '../../stores/terminal'
 import { named } from '../../ui/text'
@@ -17,7 +17,7 @@ export const isFree = (inventory: PlannedInventory, place: AreaPlace): boolean =
 export const whyAt = (inventory: PlannedInventory, place: AreaPlace): BlockWhy | undefined =>
   areaAt(inventory, place)?.blocks?.[place.slot]
 
-export const placeOfSeat = (plan: Plan, index: number): AreaPlace => ({
+export const placeOfSeat = (plan: SeatPlan, index: number): AreaPlace => ({
   areaId: areaOf(plan, index).areaId,
   slot: plan.slot[index] ?? 0,
 })
@@ -33,7 +33,7 @@ export function withPlaces(
 }
 
 /** So many of these places: the first that stand side by side in a row, or else simply the first. */
-export function partOf(plan: Plan, places: readonly AreaPlace[], count: number): readonly AreaPlace[] {
+export function partOf(plan: SeatPlan, places: readonly AreaPlace[], count: number): readonly AreaPlace[] {
   const seats = places.flatMap(place => seatAt(plan, place) ?? []).sort((a, b) => a - b)
   const first = seats.find((seat, n) => {
     const last = seat + count - 1

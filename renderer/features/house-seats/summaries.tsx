@@ -1,5 +1,5 @@
 import type { EventSummary } from '#shared/events/contract'
-import type { Hold } from '#shared/house-seats/contract'
+import type { HouseSeatHold } from '#shared/house-seats/contract'
 import { listedByName } from '#shared/house-seats/guest-lines'
 import { endOf, goesAfterStart, ruledKindOf } from '#shared/house-seats/rules'
 import { slotCount } from '#shared/selling/block'
@@ -13,7 +13,7 @@ import { useNow } from '../../ui/use-now'
 import { useFigures } from '../waiting/figures'
 
 const text = laterText.houseSeatsText.summary
-const placesIn = (holds: readonly Hold[]) => slotCount(holds.flatMap(({ ranges }) => ranges))
+const placesIn = (holds: readonly HouseSeatHold[]) => slotCount(holds.flatMap(({ ranges }) => ranges))
 
 /** `14 held, 6 go at 19:00, 2 have no owner` */
 export function HouseSeatsSummary({

@@ -2,15 +2,15 @@ import { kinds } from '#shared/imports/entries'
 import { samplesOf } from '#shared/imports/file/column-looks'
 import { systemOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
-import type { Table } from '#shared/imports/file/table'
+import type { ImportTable } from '#shared/imports/file/table'
 import { Card } from '../../ui/card'
 import { Select } from '../../ui/select'
 import { importsText as text } from '../../ui/text/later'
-import type { Choices } from './use-choices'
+import type { ImportChoices } from './use-choices'
 
 interface ColumnsCardProps {
-  table: Table
-  choices: Choices
+  table: ImportTable
+  choices: ImportChoices
   onSheet(name: string): void
 }
 

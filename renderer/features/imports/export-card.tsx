@@ -1,4 +1,4 @@
-import { type Kind, kinds } from '#shared/imports/entries'
+import { type ImportKind, kinds } from '#shared/imports/entries'
 import { archiveOf } from '#shared/imports/file/everything'
 import { csvOf } from '#shared/imports/file/write'
 import type { VenueTerms } from '#shared/imports/venue-terms'
@@ -13,10 +13,10 @@ import { useAction } from '../../ui/use-action'
 
 const text = importsText.out
 const { fileNames } = exportText
-const all = (kind: Kind) => terminal.imports.all({ kind })
+const all = (kind: ImportKind) => terminal.imports.all({ kind })
 
 export function ExportCard({ venue }: { venue: VenueTerms }) {
-  const save = useAction(async (kind?: Kind) => {
+  const save = useAction(async (kind?: ImportKind) => {
     if (kind) saveFile(csvOf(await all(kind), venue), `${namePartOf(fileNames.lists[kind]).join('')}.csv`)
     else
       saveFile(

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { ImportRecord } from '#shared/imports/contract'
 import { noVerdicts } from '#shared/imports/in-parts'
 import type { VenueTerms } from '#shared/imports/venue-terms'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const path = '/manage/import'
 const seatsOf = (y: number) =>
@@ -64,7 +64,7 @@ const pastes = [
   '8.1E+17\t50,00\t\t1',
 ].join('\n')
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'moving-in/full': {
     path,
     answers: { 'imports.list': { imports, venue }, 'imports.quotas': { quotas } },

@@ -21,18 +21,18 @@ import { opened } from './opened'
 import { PlanOffer } from './plan-offer'
 import { differs, ProofSheet } from './proof-sheet'
 import { ShopTrial } from './shop-trial'
-import { type Outcome, TrialView } from './trial-view'
+import { type ImportPreviewOutcome, TrialView } from './trial-view'
 
 /** Takes a file and shows its trial. Without one, it lists the imports so far and the ways out. */
 export function ImportPage() {
   const { answer, state, run } = useRead(() => terminal.imports.list({}))
   const { brought, bring, isOver, forget } = useBroughtFile(opened, text.pasted)
-  const [outcome, setOutcome] = useState<Outcome>()
+  const [outcome, setOutcome] = useState<ImportPreviewOutcome>()
   const isDemo = useTerminal(({ welcome }) => Boolean(welcome?.demoUsers.length))
   const input = useRef<HTMLInputElement>(null)
   const choose = () => input.current?.click()
   usePageKeys({ 'Ctrl+O': choose })
-  function leave(ended?: Outcome) {
+  function leave(ended?: ImportPreviewOutcome) {
     forget()
     setOutcome(ended)
     void run()
@@ -108,7 +108,7 @@ export function ImportPage() {
   )
 }
 
-function Ended({ said, proof }: Outcome) {
+function Ended({ said, proof }: ImportPreviewOutcome) {
   const isShort = proof?.some(differs)
   return (
     <>

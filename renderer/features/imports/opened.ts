@@ -2,18 +2,18 @@ import { deflateSync, strFromU8 } from 'fflate'
 import { beginningBytes, checkBeginning } from '#shared/halls/files/open'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOfText } from '#shared/imports/file/not-a-list'
-import { openTable, type Table } from '#shared/imports/file/table'
+import { openTable, type ImportTable } from '#shared/imports/file/table'
 import { shopLimits } from '#shared/imports/ticketcd'
 import { importsText as text } from '../../ui/text/later'
 import { bytesOf } from '../../ui/use-brought-file'
 
 /** A list has a `table`. A file that cannot come in has a `refusal`. */
-export interface Opened {
+export interface OpenedFile {
   name: string
   /** Counts the files, so that the same one can be tried again. */
   n: number
   file: File
-  table?: Table
+  table?: ImportTable
   isPlan?: boolean
   /** TickETCD's data, as it is sent. */
   shop?: string
@@ -22,7 +22,7 @@ export interface Opened {
 
 let files = 0
 
-export async function opened(file: File, sheet?: string): Promise<Opened> {
+export async function opened(file: File, sheet?: string): Promise<OpenedFile> {
   const known = { name: file.name, n: ++files, file }
   try {
     const beginning = await bytesOf(file.slice(0, beginningBytes))
@@ -36,7 +36,7 @@ export async function opened(file: File, sheet?: string): Promise<Opened> {
   }
 }
 
-function asShop(bytes: Uint8Array): Pick<Opened, 'shop' | 'refusal'> {
+function asShop(bytes: Uint8Array): Pick<OpenedFile, 'shop' | 'refusal'> {
   const shop = bytes.length <= shopLimits.bytes && btoa(strFromU8(deflateSync(bytes), true))
   return shop && shop.length <= shopLimits.packed ? { shop } : { refusal: text.shop.tooLarge }
 }

@@ -1,7 +1,7 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { amountText } from '#shared/base/money'
 import { proofTable } from '#shared/imports/file/as-read'
-import { type ProofRow, withTotals } from '#shared/imports/file/outcome'
+import { type ImportCheckRow, withTotals } from '#shared/imports/file/outcome'
 import { Button } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { saveFile } from '../../ui/documents'
@@ -10,14 +10,14 @@ import { exportText, importsText } from '../../ui/text/later'
 
 const text = importsText.proof
 
-export const differs = ({ old, new: now }: ProofRow): boolean =>
+export const differs = ({ old, new: now }: ImportCheckRow): boolean =>
   old.tickets !== now.tickets || old.minor !== now.minor
 
-const lacksTickets = ({ old, new: now, changedHere }: ProofRow) =>
+const lacksTickets = ({ old, new: now, changedHere }: ImportCheckRow) =>
   old.tickets > now.tickets + changedHere.tickets
 
 /** Each performance's tickets in the file, beside those that the venue has of them. */
-export function ProofSheet({ rows }: { rows: readonly ProofRow[] }) {
+export function ProofSheet({ rows }: { rows: readonly ImportCheckRow[] }) {
   if (rows.length === 0) return null
   function save() {
     const cells = proofTable(rows, exportText, amountText).map(([name = '', ...figures]) => [

@@ -13,14 +13,14 @@ import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
 import { usePageKeys } from '../../ui/use-page-keys'
 import { Lines } from './trial-card'
-import type { Outcome } from './trial-view'
+import type { ImportPreviewOutcome } from './trial-view'
 
 const text = importsText.shop
 const order = importsText.questions['date-order']
 const shown = 20
 
 /** What a file of TickETCD's data would bring, and the button that brings it. */
-export function ShopTrial({ packed, onLeave }: { packed: string; onLeave(outcome?: Outcome): void }) {
+export function ShopTrial({ packed, onLeave }: { packed: string; onLeave(outcome?: ImportPreviewOutcome): void }) {
   const timeZone = useTimeZone()
   const [dates, setDates] = useState<keyof typeof order.answers>()
   const [allowsRejected, setAllowsRejected] = useState(false)

@@ -1,9 +1,9 @@
 import { listedAtMost, type Verdicts } from '#shared/imports/contract'
-import type { Entries, Entry } from '#shared/imports/entries'
-import { comesIn, countOf, type Fate, traitsOf } from '#shared/imports/fates'
+import type { ImportEntries, ImportEntry } from '#shared/imports/entries'
+import { comesIn, countOf, type ImportOutcome, traitsOf } from '#shared/imports/fates'
 import { answerText, linesOf, linesWith, rejectionText, takenAsText } from '#shared/imports/file/as-read'
 import { proofOf, totalOf, unlistedOf } from '#shared/imports/file/outcome'
-import type { Question } from '#shared/imports/file/questions'
+import type { ImportQuestion } from '#shared/imports/file/questions'
 import { isPressing } from '#shared/imports/file/questions'
 import type { Rejection } from '#shared/imports/file/rejection'
 import type { Understood } from '#shared/imports/file/understand'
@@ -19,7 +19,7 @@ import { RowPicker } from './row-picker'
 
 const shown = { entries: 5, rejected: 50 }
 
-interface TrialCardProps {
+interface PreviewCardProps {
   understood: Understood
   venue: VenueTerms
   /** Absent while the trial runs. */
@@ -29,14 +29,14 @@ interface TrialCardProps {
 }
 
 /** What would come, what is unclear, and what cannot come. */
-export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: TrialCardProps) {
+export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: PreviewCardProps) {
   const { found, read, questions } = understood
   const { fates = [] } = verdicts ?? {}
   const unlisted = verdicts ? unlistedOf(understood, verdicts) : []
-  const lines = (entries: readonly Entry[]) =>
-    linesOf({ ...found, entries } as Entries, venue, text, formatMoney)
+  const lines = (entries: readonly ImportEntry[]) =>
+    linesOf({ ...found, entries } as ImportEntries, venue, text, formatMoney)
   const priceTypes = verdicts && takenAsText(verdicts, text)
-  const asked = (those: readonly Question[]) =>
+  const asked = (those: readonly ImportQuestion[]) =>
     those.map(question => <Asked key={question.key} {...{ question, venue, onAnswer }} />)
   const sums = Object.entries((verdicts && totalOf(understood, verdicts)) ?? {}).map(([currency, minor]) =>
     formatMoney(minor, currency),
@@ -50,7 +50,7 @@ export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: T
         className="wrap-anywhere grid min-h-0 grid-cols-1 content-start gap-3 overflow-y-auto p-4"
       >
         <div>
-          {(Object.keys(text.fates) as Fate[])
+          {(Object.keys(text.fates) as ImportOutcome[])
             .filter(fate => fate !== 'refused' && fates.includes(fate))
             .map(fate => (
               <details
@@ -112,7 +112,7 @@ function Asked({
   question,
   venue,
   onAnswer,
-}: { question: Question } & Pick<TrialCardProps, 'venue' | 'onAnswer'>) {
+}: { question: ImportQuestion } & Pick<PreviewCardProps, 'venue' | 'onAnswer'>) {
   const { id, key, about, answers, answer, isOpen, count: n, examples } = question
   const ask = text.questions[id].ask(n, about)
   const options = answers.map(value => ({ value, label: answerText(question, value, text) }))

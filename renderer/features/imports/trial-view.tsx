@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
-import { countOf, type Fate, traitsOf, writtenOf } from '#shared/imports/fates'
-import { asPriced, type ProofRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
-import { nameWithSheet, type Table } from '#shared/imports/file/table'
+import { countOf, type ImportOutcome, traitsOf, writtenOf } from '#shared/imports/fates'
+import { asPriced, type ImportCheckRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
+import { nameWithSheet, type ImportTable } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import type { VenueTerms } from '#shared/imports/venue-terms'
 import { Callout } from '../../ui/banner'
@@ -17,23 +17,23 @@ import { TrialCard } from './trial-card'
 import { useChoices } from './use-choices'
 import { useRun } from './use-run'
 
-export interface Outcome {
+export interface ImportPreviewOutcome {
   said: string
   /** For tickets: what the venue has of the file, read after the import. */
-  proof?: ProofRow[] | undefined
+  proof?: ImportCheckRow[] | undefined
 }
 
-interface TrialViewProps {
+interface PreviewViewProps {
   file: File
-  table: Table
+  table: ImportTable
   venue: VenueTerms
   onSheet(name: string): void
   /** @param outcome absent if nothing was written */
-  onLeave(outcome?: Outcome): void
+  onLeave(outcome?: ImportPreviewOutcome): void
 }
 
 /** The words for an import that brings no row, and yet writes something. */
-function asideOf(fates: readonly Fate[]) {
+function asideOf(fates: readonly ImportOutcome[]) {
   const noted = countOf(fates, 'noted')
   if (writtenOf(fates) > 0) return undefined
   if (fates.includes('final')) return { begin: text.beginFinal, done: text.doneFinal }
@@ -41,7 +41,7 @@ function asideOf(fates: readonly Fate[]) {
 }
 
 /** A file's columns on the left, and on the right what it would bring. */
-export function TrialView({ file, table, venue, onSheet, onLeave }: TrialViewProps) {
+export function TrialView({ file, table, venue, onSheet, onLeave }: PreviewViewProps) {
   const fileName = nameWithSheet(file.name, table)
   const choices = useChoices(table, venue)
   const { columns, answers, seems } = choices

@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import { type Kind, kinds } from '#shared/imports/entries'
-import type { Match } from '#shared/imports/file/column-looks'
+import { type ImportKind, kinds } from '#shared/imports/entries'
+import type { ColumnMapping } from '#shared/imports/file/column-looks'
 import { kindOf, matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
-import type { Answers } from '#shared/imports/file/questions'
-import type { Table } from '#shared/imports/file/table'
+import type { ImportAnswers } from '#shared/imports/file/questions'
+import type { ImportTable } from '#shared/imports/file/table'
 import type { VenueTerms } from '#shared/imports/venue-terms'
 
 const storageKey = 'ticketcd.import-columns'
@@ -33,13 +33,13 @@ function earlier(): z.infer<typeof remembered> {
 }
 
 /** What a manager says of a file. This computer remembers the columns and the answers for the next file with the same headings. */
-export function useChoices(table: Table, { performances }: VenueTerms) {
+export function useChoices(table: ImportTable, { performances }: VenueTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
   const [last] = useState(() =>
     table.headings.some(Boolean) ? earlier().find(choice => choice.headings === headings) : undefined,
   )
-  const [columns, setColumns] = useState((): { kind: Kind; match: Match } | undefined => {
+  const [columns, setColumns] = useState((): { kind: ImportKind; match: ColumnMapping } | undefined => {
     if (last) {
       const fresh = matchOf(table, last.kind)
       const fieldOf = (name: string) => fieldsOf(last.kind).find(field => field === name) ?? ''
@@ -51,7 +51,7 @@ export function useChoices(table: Table, { performances }: VenueTerms) {
     const kind = kinds.find(kind => kind === seems)
     return kind && { kind, match: matchOf(table, kind) }
   })
-  const [answers, setAnswers] = useState((): Answers => {
+  const [answers, setAnswers] = useState((): ImportAnswers => {
     // The lists of several agencies may look alike. An answer that the question lacks leaves it open.
     const hasSeveral = new Set(performances.flatMap(performance => performance.agencies)).size > 1
     return {
@@ -63,8 +63,8 @@ export function useChoices(table: Table, { performances }: VenueTerms) {
     seems,
     columns,
     answers,
-    setKind: (kind: Kind | '') => setColumns(kind ? { kind, match: matchOf(table, kind) } : undefined),
-    setField: (column: number, field: Match[number]) =>
+    setKind: (kind: ImportKind | '') => setColumns(kind ? { kind, match: matchOf(table, kind) } : undefined),
+    setField: (column: number, field: ColumnMapping[number]) =>
       setColumns(columns && { ...columns, match: columns.match.with(column, field) }),
     answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
     /** @param comesAgain rows stay out, so the next file may be the same one, mended */
@@ -87,4 +87,4 @@ export function useChoices(table: Table, { performances }: VenueTerms) {
     },
   }
 }
-export type Choices = ReturnType<typeof useChoices>
+export type ImportChoices = ReturnType<typeof useChoices>

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Verdicts } from '#shared/imports/contract'
-import type { Entries } from '#shared/imports/entries'
+import type { ImportEntries } from '#shared/imports/entries'
 import { bringInParts } from '#shared/imports/in-parts'
 import { terminal } from '../../transport'
 import type { ActionState } from '../../ui/use-action'
 
-interface Run {
-  found: Entries
+interface ListImportRun {
+  found: ImportEntries
   isTrial: boolean
   done: number
   /** Once it has ended. */
@@ -15,14 +15,14 @@ interface Run {
 }
 
 /** Tries the entries whenever they change, and writes them when it is told to. Leaving the page stops either. */
-export function useRun(found: Entries | undefined, fileName: string) {
-  const [run, setRun] = useState<Run>()
+export function useRun(found: ImportEntries | undefined, fileName: string) {
+  const [run, setRun] = useState<ListImportRun>()
   const current = useRef<object>(undefined)
-  const [start] = useState(() => async (entries: Entries, isTrial: boolean) => {
+  const [start] = useState(() => async (entries: ImportEntries, isTrial: boolean) => {
     const own = {}
     current.current = own
     const goesOn = () => current.current === own
-    const show = (now: Partial<Run>) =>
+    const show = (now: Partial<ListImportRun>) =>
       setRun({ found: entries, isTrial, done: 0, state: { status: 'busy' }, ...now })
     show({})
     try {

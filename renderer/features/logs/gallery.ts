@@ -1,6 +1,6 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'logs/failing': {
     path: '/admin/logs',
     answers: {

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { MailRow } from '#shared/mail/contract'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const at = '2026-11-20T17:00:00.000Z'
 const order = { orderId: 'order', number: 'T01-000042' }
@@ -24,7 +24,7 @@ const messages = [
 ]
 const list = { hasServer: true, messages, count: messages.length }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'counter/mail': {
     path: '/counter/:standing',
     answers: { 'mail.send': new Refusal('NO_MAIL_ADDRESS', {}) },

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import type { MailRow } from '#shared/mail/contract'
-import type { LetterBlock } from '#shared/mail/mail'
+import type { EmailBlock } from '#shared/mail/mail'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
@@ -59,7 +59,7 @@ export function LetterPage({ message, onBack }: { message: MailRow; onBack(): vo
   )
 }
 
-export function Block({ block }: { block: LetterBlock }) {
+export function Block({ block }: { block: EmailBlock }) {
   if (typeof block === 'string')
     return (
       <p dir="auto" className="whitespace-pre-line">

@@ -2,7 +2,7 @@ import { readableAddress } from '#shared/base/readable-address'
 import { keepsPassword, type MailHost, type MailServer, mailServer } from '#shared/mail/mail'
 import { typedCount } from '../../ui/number-field'
 import { mailText } from '../../ui/text/later'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 
 const text = mailText.server
 
@@ -42,7 +42,7 @@ export function providerOf(host: string): Provider | undefined {
 }
 
 /** What choosing a provider fills in. */
-export const presets: Record<Provider, Partial<Draft>> = {
+export const presets: Record<Provider, Partial<MailSettingsDraft>> = {
   other: {},
   gmail: {
     smtp: { host: 'smtp.gmail.com', port: '587', encryption: 'starttls' },
@@ -70,7 +70,7 @@ export const draftOf = (server: MailServer | null) => ({
   hasCertificate: server?.certificate !== undefined,
   certificate: server?.certificate ?? '',
 })
-type Draft = ReturnType<typeof draftOf>
+type MailSettingsDraft = ReturnType<typeof draftOf>
 
 /** `null` where no server is named. */
 export function serverFrom({
@@ -81,7 +81,7 @@ export function serverFrom({
   perDay,
   hasCertificate,
   certificate,
-}: Draft): MailServer | null {
+}: MailSettingsDraft): MailServer | null {
   if (smtp.host.trim() === '') return null
   return {
     ...hostFrom(smtp),
@@ -93,12 +93,12 @@ export function serverFrom({
   }
 }
 
-export function needsPassword(draft: Draft, saved: MailServer | null): boolean {
+export function needsPassword(draft: MailSettingsDraft, saved: MailServer | null): boolean {
   const server = serverFrom(draft)
   return server?.user !== undefined && !keepsPassword(saved ?? undefined, server)
 }
 
-export function problemsOf(draft: Draft, saved: MailServer | null): Problems {
+export function problemsOf(draft: MailSettingsDraft, saved: MailServer | null): FormProblems {
   const server = serverFrom(draft)
   // Choosing a provider must not remove the saved server unnoticed.
   if (!server)

@@ -14,7 +14,7 @@ import { Select } from '../../ui/select'
 import { mailText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
 import { useCardsPage } from '../settings/parts/saved-together'
 import { SettingsCard } from '../settings/parts/settings-card'
@@ -186,7 +186,7 @@ const labels = {
 function HostFields(props: {
   kind: 'smtp' | 'imap'
   typed: TypedHost
-  problems: Problems
+  problems: FormProblems
   set(typed: TypedHost): void
 }) {
   const { kind, typed, problems, set } = props

@@ -1,7 +1,7 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { layout } from '../../gallery/troubles'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'moves/full': { path: `/manage/halls/move/to/${layout}`, shows: () => 'The Salt Road' },
   'move/full': {
     path: '/manage/halls/move/event/:seated',

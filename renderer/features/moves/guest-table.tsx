@@ -1,9 +1,9 @@
 import { Link } from 'wouter'
-import type { MovedGuests } from '#shared/moves/contract'
+import type { MovedCustomers } from '#shared/moves/contract'
 import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
 import { orderPath } from '../../ui/paths'
-import { type Column, Table } from '../../ui/table'
+import { type DataTableColumn, Table } from '../../ui/table'
 import { planText, stateWords } from '../../ui/text'
 import { moveText } from '../../ui/text/later'
 import { owedOf } from './new-tickets'
@@ -13,8 +13,8 @@ const text = moveText.guests
 const titles = text.columns
 
 /** The moved guests by name and telephone, with their old and their new seats. */
-export function GuestTable(props: { guests: readonly MovedGuests[]; onPrint(guests: MovedGuests): void }) {
-  const columns: Column<MovedGuests>[] = [
+export function GuestTable(props: { guests: readonly MovedCustomers[]; onPrint(guests: MovedCustomers): void }) {
+  const columns: DataTableColumn<MovedCustomers>[] = [
     {
       id: 'name',
       title: titles.name,

@@ -9,7 +9,7 @@ import { planOf, seatAt } from '../../seat-plan/plan'
 
 /** How a seat looks, in the order of drawing. `old`, `offered` and `chosen` are those of the current party. */
 const looks = ['vanishes', 'left', 'free', 'taken', 'given', 'old', 'offered', 'chosen'] as const
-type Look = (typeof looks)[number]
+type MoveSeatStyle = (typeof looks)[number]
 
 /** The vanishing seats of an area are drawn as an area of their own. No id has this character. */
 const vanishing = (areaId: string) => `${areaId}*`
@@ -37,7 +37,7 @@ export function bothPlans({ sections, vanishing: gone, stages, fixtures, standin
 }
 export type BothPlans = ReturnType<typeof bothPlans>
 
-function inkOf({ surface, block, sold, danger, accent }: Palette, look: Look) {
+function inkOf({ surface, block, sold, danger, accent }: Palette, look: MoveSeatStyle) {
   return {
     vanishes: { line: block.line, dash: [2, 2], farOut: surface },
     left: { line: danger, farOut: danger },
@@ -58,7 +58,7 @@ export function moveDrawing(
 ): SeatDrawing {
   const lookAt = both.base.slice()
   const keyAt = new Map<number, string>()
-  const show = (seats: readonly NamedPlace[] = [], look: Look) => {
+  const show = (seats: readonly NamedPlace[] = [], look: MoveSeatStyle) => {
     for (const seat of seats) lookAt[both.indexOf(seat)] = looks.indexOf(look)
   }
   for (const { seats } of parties) show(seats, 'left')

@@ -9,7 +9,7 @@ import { terminal } from '../../transport'
 import { moveText } from '../../ui/text/later'
 import { useRead } from '../../ui/use-latest'
 import { type BothPlans, bothPlans, moveDrawing } from './map-drawing'
-import type { Target } from './targets'
+import type { MoveTargetOption } from './targets'
 
 const text = moveText.map
 
@@ -21,7 +21,7 @@ const legend = {
   free: 'border-seat-block-line',
 }
 
-interface Shown {
+interface MoveMapParties {
   parties: readonly MoveParty[]
   party: MoveParty | undefined
 }
@@ -31,7 +31,7 @@ export function MoveMap({
   eventId,
   target: { plan },
   ...shown
-}: Shown & { eventId: string; target: Target }) {
+}: MoveMapParties & { eventId: string; target: MoveTargetOption }) {
   const { answer } = useRead(() => terminal.moves.drawing({ eventId, plan }))
   const both = useMemo(() => answer && bothPlans(answer), [answer])
   return (
@@ -51,7 +51,7 @@ export function MoveMap({
   )
 }
 
-function Canvas({ both, parties, party }: Shown & { both: BothPlans }) {
+function Canvas({ both, parties, party }: MoveMapParties & { both: BothPlans }) {
   const { plan, grid } = both
   const drawing = useMemo(() => moveDrawing(both, parties, party), [both, parties, party])
   const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])

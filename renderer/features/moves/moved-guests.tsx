@@ -1,6 +1,6 @@
 import { FileText, Printer } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { MovedGuests as Guests } from '#shared/moves/contract'
+import type { MovedCustomers as Guests } from '#shared/moves/contract'
 import { usePaper } from '../../stores/paper'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -14,7 +14,7 @@ import { useKeys } from './use-keys'
 
 const text = moveText.guests
 
-interface MovedGuestsProps {
+interface MovedCustomersProps {
   eventId: string
   planName: string
   isMoving: boolean
@@ -27,7 +27,7 @@ interface MovedGuestsProps {
 const ticketsOwed = (guests: readonly Guests[]) => guests.flatMap(owedOf).length
 
 /** Lists the moved guests with their telephone numbers, and prints their new tickets. */
-export function MovedGuests({ eventId, planName, isMoving, guests, onChanged, children }: MovedGuestsProps) {
+export function MovedGuests({ eventId, planName, isMoving, guests, onChanged, children }: MovedCustomersProps) {
   const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
   /** The guests whose tickets are about to be replaced. */
   const [asked, setAsked] = useState<readonly Guests[]>()

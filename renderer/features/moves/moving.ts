@@ -1,8 +1,8 @@
-type Seats = { seats: readonly { areaId: string; slot: number }[] }
+type SeatAssignment = { seats: readonly { areaId: string; slot: number }[] }
 
 /** How many guests the chosen proposals give another seat. A party that shifts along its row keeps some of its seats. */
 export const movingIn = (
-  parties: readonly (Seats & { proposals: readonly Seats[]; chosen: number })[],
+  parties: readonly (SeatAssignment & { proposals: readonly SeatAssignment[]; chosen: number })[],
 ): number =>
   parties.flatMap(({ seats, proposals, chosen }) =>
     seats.filter(({ areaId, slot }, n) => {

@@ -1,14 +1,14 @@
-import type { MovedGuests } from '#shared/moves/contract'
+import type { MovedCustomers } from '#shared/moves/contract'
 import { terminal } from '../../transport'
 import { showDocument } from '../../ui/documents'
 
-const placesOf = (eventId: string, tickets: MovedGuests['tickets']) =>
+const placesOf = (eventId: string, tickets: MovedCustomers['tickets']) =>
   tickets.map(({ to: { areaId, slot } }) => ({ eventId, areaId, slot }))
 
-export const owedOf = ({ tickets }: MovedGuests) => tickets.filter(({ isOwed }) => isOwed)
+export const owedOf = ({ tickets }: MovedCustomers) => tickets.filter(({ isOwed }) => isOwed)
 
 /** Replaces the tickets that these guests have at home, order by order. A till with a printer prints the new ones. */
-export async function reissue(eventId: string, guests: readonly MovedGuests[]): Promise<void> {
+export async function reissue(eventId: string, guests: readonly MovedCustomers[]): Promise<void> {
   for (const one of guests) {
     const places = placesOf(eventId, owedOf(one))
     await terminal.paper.reprint({ orderId: one.owner.orderId, operationId: one.printId, places })
@@ -16,7 +16,7 @@ export async function reissue(eventId: string, guests: readonly MovedGuests[]): 
 }
 
 /** Opens the moved tickets of these guests as one document. */
-export async function openTickets(eventId: string, guests: readonly MovedGuests[]): Promise<void> {
+export async function openTickets(eventId: string, guests: readonly MovedCustomers[]): Promise<void> {
   const orders = guests.map(({ owner, tickets }) => ({
     orderId: owner.orderId,
     places: placesOf(eventId, tickets),

@@ -13,7 +13,7 @@ import { type LayoutId, movePath } from '../halls/paths'
 import { Frame } from './frame'
 import { MovedGuests } from './moved-guests'
 import { Proposals } from './proposals'
-import { guestsPath, isLayout, performancePath, planName, type Target, targetsIn } from './targets'
+import { guestsPath, isLayout, performancePath, planName, type MoveTargetOption, targetsIn } from './targets'
 import { Unpriced } from './unpriced'
 
 const againMs = 1_000
@@ -33,7 +33,7 @@ export function PerformancePage({ eventId, asked, stays }: PerformancePageProps)
   const [, navigate] = useLocation()
   const { answer: performance, state, run: reread } = useRead(() => terminal.moves.guests({ eventId }))
   /** What no ticket sells on the plan that the performance was last sent to. */
-  const [sent, setSent] = useState<{ to: Target['plan']; unsold: readonly string[] }>()
+  const [sent, setSent] = useState<{ to: MoveTargetOption['plan']; unsold: readonly string[] }>()
   useEffect(() => {
     const timer = performance?.isMoving ? setTimeout(reread, againMs) : undefined
     return () => clearTimeout(timer)

@@ -8,7 +8,7 @@ import { Effects } from './effects'
 import { MoveMap } from './move-map'
 import { movingIn } from './moving'
 import { PartyRow } from './party-row'
-import type { Target } from './targets'
+import type { MoveTargetOption } from './targets'
 import { useKeys } from './use-keys'
 import { useProposals } from './use-proposals'
 import { obstacleSentence } from './words'
@@ -16,7 +16,7 @@ import { obstacleSentence } from './words'
 /** What a move would change, and each party's proposals, beside the map. Enter accepts the chosen ones. */
 export function Proposals(props: {
   eventId: string
-  target: Target
+  target: MoveTargetOption
   onChanged(unsold: readonly string[]): Promise<void>
 }) {
   const { eventId, target } = props

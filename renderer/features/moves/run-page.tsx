@@ -13,7 +13,7 @@ import { moveText } from '../../ui/text/later'
 import { hallsPath, type LayoutId } from '../halls/paths'
 import { Frame } from './frame'
 import { RunTable } from './run-table'
-import { guestsPath, isLayout, type Target, targetsIn } from './targets'
+import { guestsPath, isLayout, type MoveTargetOption, targetsIn } from './targets'
 import { Unpriced } from './unpriced'
 import { useKeys } from './use-keys'
 import { needsNoChoice, useRun } from './use-run'
@@ -34,7 +34,7 @@ export function RunPage(layout: LayoutId) {
   )
 }
 
-function Run({ halls, target }: { halls: HallList; target: Target }) {
+function Run({ halls, target }: { halls: HallList; target: MoveTargetOption }) {
   const { listed, reading, moving, moved, failures } = useRun(target)
   const timeZone = useTimeZone()
   const [toggled, setToggled] = useState<ReadonlySet<string>>(new Set())

@@ -3,11 +3,11 @@ import type { HallList } from '#shared/halls/contract'
 import type { MoveCandidate } from '#shared/moves/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { shortDay, timeOfDay } from '../../ui/dates'
-import { type Column, Table } from '../../ui/table'
+import { type DataTableColumn, Table } from '../../ui/table'
 import { named } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { moveText } from '../../ui/text/later'
-import { performancePath, planName, type Target } from './targets'
+import { performancePath, planName, type MoveTargetOption } from './targets'
 import { needsNoChoice } from './use-run'
 import { obstacleSentence } from './words'
 
@@ -16,7 +16,7 @@ const titles = text.columns
 
 interface RunTableProps {
   halls: HallList
-  target: Target
+  target: MoveTargetOption
   candidates: readonly MoveCandidate[]
   ticked: readonly MoveCandidate[]
   /** Why a performance did not move, by its id. */
@@ -30,7 +30,7 @@ export function RunTable({ halls, target, candidates, ticked, failures, onToggle
   const when = ({ start }: MoveCandidate) => `${shortDay(start, timeZone)}, ${timeOfDay(start, timeZone)}`
   const tickable = candidates.filter(needsNoChoice)
   const unticked = tickable.filter(one => !ticked.includes(one))
-  const columns: Column<MoveCandidate>[] = [
+  const columns: DataTableColumn<MoveCandidate>[] = [
     {
       id: 'when',
       title: titles.when,

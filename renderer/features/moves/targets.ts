@@ -5,7 +5,7 @@ import { titleOf } from '../halls/layout/plan-page'
 import { hallsPath, type LayoutId } from '../halls/paths'
 
 /** A published version that performances can move to. */
-export interface Target {
+export interface MoveTargetOption {
   plan: Pick<PlanVersionId, 'hallId' | 'layoutId' | 'version'>
   name: string
 }
@@ -13,7 +13,7 @@ export interface Target {
 export const isLayout = (a: LayoutId | undefined, b: LayoutId | undefined): boolean =>
   a !== undefined && a.hallId === b?.hallId && a.layoutId === b.layoutId
 
-export function targetsIn({ halls }: HallList): Target[] {
+export function targetsIn({ halls }: HallList): MoveTargetOption[] {
   return halls.flatMap(hall =>
     hall.layouts.flatMap(layout => {
       const version = layout.versions.find(({ state }) => state === 'published')?.version

@@ -4,7 +4,7 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { useAction } from '../../ui/use-action'
 import { useLatest } from '../../ui/use-latest'
-import type { Target } from './targets'
+import type { MoveTargetOption } from './targets'
 
 /** While something keeps the performance from moving, the page asks again this often. */
 const againMs = 2_000
@@ -18,7 +18,7 @@ const choicesOf = (parties: readonly MoveParty[]): MoveChoices =>
 /** The proposals for one move, the manager's choices among them, and accepting those. */
 export function useProposals(
   eventId: string,
-  { plan }: Target,
+  { plan }: MoveTargetOption,
   onChanged: (unsold: readonly string[]) => Promise<void>,
 ) {
   const [read] = useState(() => (choices: MoveChoices) => terminal.moves.preview({ eventId, plan, choices }))

@@ -5,14 +5,14 @@ import type { MoveCandidate } from '#shared/moves/contract'
 import { terminal } from '../../transport'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
-import type { Target } from './targets'
+import type { MoveTargetOption } from './targets'
 
 /** Whether nobody loses a seat, and at most a sale in progress delays the move. */
 export const needsNoChoice = ({ effects }: MoveCandidate): boolean =>
   effects.tickets.displaced === 0 && effects.obstacles.every(({ kind }) => kind === 'held')
 
 /** The performances that could move to `target`, and moving several of them, one after another. */
-export function useRun({ plan }: Target) {
+export function useRun({ plan }: MoveTargetOption) {
   const { answer: listed, state: reading, run: reread } = useRead(() => terminal.moves.candidates({ plan }))
   const [moved, setMoved] = useState<readonly MoveCandidate[]>([])
   const [failures, setFailures] = useState<ReadonlyMap<string, unknown>>(new Map())

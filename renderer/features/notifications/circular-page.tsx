@@ -15,7 +15,7 @@ import { outboxPath } from '../../ui/paths'
 import { laterText, mailText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
 import { useAction } from '../../ui/use-action'
-import { type Problems, useChecked } from '../../ui/use-form'
+import { type FormProblems, useChecked } from '../../ui/use-form'
 import { useKeptDraft } from '../../ui/use-kept-draft'
 import { useRead } from '../../ui/use-latest'
 import { whenOf } from '../events/production/overlap-question'
@@ -24,7 +24,7 @@ import { Earlier, Preview, Unreached } from './circular-cards'
 
 const text = laterText.circularText
 const blank = () => ({ subject: '', text: '' })
-type Draft = ReturnType<typeof blank>
+type CircularDraft = ReturnType<typeof blank>
 
 /** A manager writes to all guests of a performance. */
 export function CircularPage() {
@@ -47,8 +47,8 @@ export function CircularPage() {
   )
 }
 
-function problemsOf(draft: Draft): Problems {
-  const problems: Problems = {}
+function problemsOf(draft: CircularDraft): FormProblems {
+  const problems: FormProblems = {}
   for (const name of ['subject', 'text'] as const) {
     const { length } = draft[name].trim()
     if (length === 0) problems[name] = text.missing[name]
@@ -76,7 +76,7 @@ function Writing({ readership, onSent }: { readership: Readership; onSent(): Pro
     () => problemsOf(draft),
     () => confirmIfNeeded(text.ask(addresses), sending.run),
   )
-  const field = (name: keyof Draft) => ({
+  const field = (name: keyof CircularDraft) => ({
     name,
     label: text[name],
     value: draft[name],

@@ -1,5 +1,5 @@
 import { recordedAt } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const told = (notificationId: string, title: string, text: string) => ({
   notificationId,
@@ -47,7 +47,7 @@ const readership = {
   ],
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'circular/writing': {
     path: '/manage/events/write/:seated',
     change({ answers, seated }) {

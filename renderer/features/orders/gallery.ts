@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
 
 /** The recorded order of three seats, before it was paid. */
@@ -38,7 +38,7 @@ function partlyOver(recording: Recording) {
 
 const reservation = { path: '/orders/:order', change: unpaid } as const
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'orders/full': { path: '/orders', shows: ({ ordersText }) => ordersText.noBuyer },
   'orders/empty': {
     path: '/orders',

@@ -1,4 +1,4 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { packAnswers } from './examples'
 
 const path = '/tonight/:seated/pack'
@@ -30,7 +30,7 @@ const offers = Object.entries({ Adult: 38_00, Student: 19_00 }).map(([priceName,
   totalMinor,
 }))
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'pack/full': {
     path,
     answers: {

@@ -4,19 +4,19 @@ import type { ManualTicketOffer } from '#shared/packs/contract'
 import { named } from '../../ui/text'
 
 export const empty = { number: '', seat: '', area: '', typedArea: '', price: '', typedPrice: '' }
-type Draft = typeof empty
+type ManualTicketDraft = typeof empty
 
 export const keyOf = ({ choice }: ManualTicketOffer) =>
   `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
 /** Section and price belong to the seat that they were chosen for. */
-export const withSeat = ({ number }: Draft, seat: string): Draft => ({ ...empty, number, seat })
+export const withSeat = ({ number }: ManualTicketDraft, seat: string): ManualTicketDraft => ({ ...empty, number, seat })
 
 /** The areas that have the typed place, the prices in the chosen or only one, and the typed, chosen or first of these. */
 export function narrowed(
   offers: readonly ManualTicketOffer[],
   currency: string,
-  { area, typedArea, price, typedPrice }: Draft,
+  { area, typedArea, price, typedPrice }: ManualTicketDraft,
 ) {
   const areas = new Map(offers.map(offer => [offer.choice.areaId, offer.areaName]))
   const fitting = [...areas].filter(([, name]) => seeker(typedArea)(searchText(named(name))))

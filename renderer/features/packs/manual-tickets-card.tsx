@@ -6,7 +6,7 @@ import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
 import { orderPath } from '../../ui/paths'
-import { type Column, Table } from '../../ui/table'
+import { type DataTableColumn, Table } from '../../ui/table'
 import { formatMoney, named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { ManualTicketForm } from './manual-ticket-form'
@@ -28,7 +28,7 @@ const link = ({ orderId, number }: Pick<EnteredManualTicket, 'orderId' | 'number
   </Link>
 )
 
-const columnsIn = (currency: string): Column<EnteredManualTicket>[] => [
+const columnsIn = (currency: string): DataTableColumn<EnteredManualTicket>[] => [
   { id: 'blank', title: text.blank, cell: ticket => ticket.blank },
   {
     id: 'place',

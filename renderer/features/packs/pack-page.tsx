@@ -1,5 +1,5 @@
 import type { EventSummary } from '#shared/events/contract'
-import type { PackState } from '#shared/packs/contract'
+import type { OfflinePackState } from '#shared/packs/contract'
 import { usePaper } from '../../stores/paper'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -7,7 +7,7 @@ import { Card } from '../../ui/card'
 import { ConfirmPrompt, confirmIfNeeded } from '../../ui/confirm-prompt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
-import { type Column, Table } from '../../ui/table'
+import { type DataTableColumn, Table } from '../../ui/table'
 import { count } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -18,7 +18,7 @@ import { openPack } from './saved-packs'
 import { usePack } from './use-pack'
 
 const text = laterText.packsText
-const columns: Column<PackState['windows'][number]>[] = [
+const columns: DataTableColumn<OfflinePackState['windows'][number]>[] = [
   { id: 'window', title: text.windows.window, cell: till => till.name },
   { id: 'free', title: text.windows.free, align: 'end', cell: till => count(till.free) },
   {
@@ -53,7 +53,7 @@ function SavedCard({
   says,
 }: {
   eventId: string
-  pack: PackState
+  pack: OfflinePackState
   says: string
 }) {
   const isManager = useIsManager()

@@ -1,5 +1,5 @@
-import type { PackState } from '#shared/packs/contract'
-import type { PackRules } from '#shared/packs/pack'
+import type { OfflinePackState } from '#shared/packs/contract'
+import type { OfflinePackRules } from '#shared/packs/pack'
 import { terminal } from '../../transport'
 import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
@@ -13,10 +13,10 @@ const optionsOf = (numbers: number[], label: (n: number) => string) =>
   [...new Set(numbers)].map(n => ({ value: String(n), label: label(n) }))
 
 /** The venue's rules for packs. Each change is saved at once. */
-export function RulesCard({ pack: { rules, tills } }: { pack: PackState }) {
+export function RulesCard({ pack: { rules, tills } }: { pack: OfflinePackState }) {
   const { minutesBefore, blanks: manualTickets, prints, notWindows } = rules
   const { state, run } = useAction(
-    async (wanted: Partial<PackRules>) => void (await terminal.packs.setRules(wanted)),
+    async (wanted: Partial<OfflinePackRules>) => void (await terminal.packs.setRules(wanted)),
   )
   return (
     <Card title={text.title}>

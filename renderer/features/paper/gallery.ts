@@ -1,6 +1,6 @@
-import type { PaperDesk, PrinterView } from '#shared/paper/contract'
+import type { PrintStatus, PrinterView } from '#shared/paper/contract'
 import type { PrinterAddress } from '#shared/paper/printer'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const setup = { path: '/manage/setup', role: 'manager' } as const
 const printers = [
@@ -17,7 +17,7 @@ const systemPrinter: PrinterView['systemPrinter'] = {
 /** A Windows till. Unless `printers` says otherwise, it prints tickets on stock and receipts on a roll, both as pages. */
 function desk(
   state: PrinterView['state'],
-  jobs: PaperDesk['jobs'] = [],
+  jobs: PrintStatus['jobs'] = [],
   printers: object = { systemPrinter },
 ) {
   const printer = {
@@ -43,7 +43,7 @@ const paused = desk('stopped', [
 ])
 const share = '\\\\FOYER-PC\\TM-T20'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'printer/full': {
     ...setup,
     answers: { ...desk('ready'), 'paper.systemPrinters': { printers } },

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { PaperJob } from '#shared/paper/contract'
+import type { PrintJobStatus } from '#shared/paper/contract'
 import { printingText } from '../../ui/text'
 import { printedTogether, shownJob } from './shown-job'
 
-const job = (more: Partial<PaperJob> = {}): PaperJob => ({
+const job = (more: Partial<PrintJobStatus> = {}): PrintJobStatus => ({
   jobId: 'j',
   orderId: 'o',
   number: 'T01-000007',
@@ -29,7 +29,7 @@ describe('what the counter tells of printing', () => {
     const failed = [job({ jobId: 'a', state: 'failed' }), job({ jobId: 'b', state: 'failed' })]
     const unsure = job({ jobId: 'c', state: 'unsure' })
     const jobs = [...failed, unsure, job()]
-    expect(printedTogether(failed[0] as PaperJob, jobs)).toEqual(failed)
+    expect(printedTogether(failed[0] as PrintJobStatus, jobs)).toEqual(failed)
     expect(printedTogether(unsure, jobs)).toEqual([unsure])
     expect(printedTogether(job({ state: 'printing', problem: 'out-of-paper' }), jobs)).toEqual([])
   })

@@ -16,7 +16,7 @@ import { useRead } from '../../ui/use-latest'
 
 const text = settingsText.ticketKeys
 
-type Key = TicketKeysOf['keys'][number]
+type TicketKeyRow = TicketKeysOf['keys'][number]
 
 /** Lists the tills' ticket-signing keys. An admin revokes a stolen computer's key here. */
 export function TicketKeysCard() {
@@ -47,7 +47,7 @@ export function TicketKeysCard() {
   )
 }
 
-function KeyRow({ of, ticketKey, isNewest }: { of: TicketKeysOf; ticketKey: Key; isNewest: boolean }) {
+function KeyRow({ of, ticketKey, isNewest }: { of: TicketKeysOf; ticketKey: TicketKeyRow; isNewest: boolean }) {
   const { terminalId, isOwn } = of
   const { publicKey, since, revokedAt, revokedBy = '', reason = '' } = ticketKey
   const [isAsking, setAsking] = useState(false)

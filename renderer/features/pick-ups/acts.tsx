@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { surnameFirst } from '#shared/customers/surname'
-import { extendedMs, type PickUp } from '#shared/pick-ups/pick-up'
+import { extendedMs, type Collection } from '#shared/pick-ups/pick-up'
 import { goodsName } from '../../sale/rules/goods'
 import { placesInWords } from '../../sale/rules/row-seats'
 import { timeZoneNow } from '../../stores/terminal'
@@ -17,23 +17,23 @@ import { useAction } from '../../ui/use-action'
 
 const text = laterText.pickUpsText
 
-interface Said {
+interface CollectionNotice {
   tone: 'ok' | 'warn'
   title: string
   more?: string | false
 }
 
-export const nameOf = ({ name, number }: PickUp): string => (name ? surnameFirst(name) : number)
+export const nameOf = ({ name, number }: Collection): string => (name ? surnameFirst(name) : number)
 
 /** `2 × Programme, 1 × Gift card` */
-export const goodsOf = ({ goods = [] }: PickUp): string =>
+export const goodsOf = ({ goods = [] }: Collection): string =>
   goods.map(item => `${item.count} × ${goodsName(item)}`).join(', ')
 
 /** Hand-outs without an answer, by order. Another try must not be told that the tickets are gone. */
 const unanswered = new Map<string, string>()
 
 /** @param others how many more orders wait under the same name */
-export async function handOut(row: PickUp, others = 0): Promise<Said> {
+export async function handOut(row: Collection, others = 0): Promise<CollectionNotice> {
   const { orderId, state } = row
   if (state === 'delivered')
     return { tone: 'warn', title: text.nothingLeft(nameOf(row)), more: text.wereIssued }
@@ -58,28 +58,28 @@ export async function handOut(row: PickUp, others = 0): Promise<Said> {
   }
 }
 
-export async function leave(row: PickUp): Promise<Said> {
+export async function leave(row: Collection): Promise<CollectionNotice> {
   const { isPrinted } = await terminal.pickUps.leave({ orderId: row.orderId })
   return { tone: 'ok', title: (isPrinted ? text.left : text.leftUnprinted)(nameOf(row)) }
 }
 
-export async function markCall({ orderId, called }: PickUp): Promise<undefined> {
+export async function markCall({ orderId, called }: Collection): Promise<undefined> {
   await terminal.pickUps.markCall({ orderId, isCalled: !called })
 }
 
 export async function noteAnswer(
-  entry: NonNullable<PickUp['wish']>,
-  outcome: NonNullable<PickUp['answer']>,
+  entry: NonNullable<Collection['wish']>,
+  outcome: NonNullable<Collection['answer']>,
 ): Promise<undefined> {
   await terminal.waiting.noteCall({ ...entry, outcome, operationId: newId() })
 }
 
-export async function markHere(entry: NonNullable<PickUp['wish']>, name: string): Promise<Said> {
+export async function markHere(entry: NonNullable<Collection['wish']>, name: string): Promise<CollectionNotice> {
   await terminal.waiting.setHere({ ...entry, operationId: newId(), isHere: true })
   return { tone: 'ok', title: `${laterText.waitingText.isHere}: ${name}` }
 }
 
-export async function extend(row: PickUp, start: string): Promise<Said> {
+export async function extend(row: Collection, start: string): Promise<CollectionNotice> {
   const untilMs = extendedMs(Date.parse(row.reservedUntil ?? start), Date.parse(start), Date.now())
   await terminal.orders.extendReservation({
     orderId: row.orderId,
@@ -89,7 +89,7 @@ export async function extend(row: PickUp, start: string): Promise<Said> {
   return { tone: 'ok', title: text.extended(nameOf(row), dayAndTime(untilMs, Date.now(), timeZoneNow())) }
 }
 
-export async function release(row: PickUp): Promise<Said> {
+export async function release(row: Collection): Promise<CollectionNotice> {
   await terminal.orders.releaseReservation({ orderId: row.orderId, operationId: newId() })
   const labels = row.places.map(({ placeLabel }) => placeLabel)
   return {
@@ -101,7 +101,7 @@ export async function release(row: PickUp): Promise<Said> {
   }
 }
 
-export type Act = () => Promise<Said | undefined>
+export type CollectionAction = () => Promise<CollectionNotice | undefined>
 
 /** How long keys wait for the list to show an act, which may have changed nothing in it. */
 const showsWithinMs = 1000
@@ -111,15 +111,15 @@ const showsWithinMs = 1000
  * `outcome` says what became of the last act.
  */
 export function useActs(shown: unknown) {
-  const [said, setSaid] = useState<Said>()
+  const [said, setSaid] = useState<CollectionNotice>()
   const onChange = useRef(() => {})
   // biome-ignore lint/correctness/useExhaustiveDependencies: it runs because `shown` has changed
   useLayoutEffect(() => onChange.current(), [shown])
-  const { state, run } = useAction(async (act: Act) => {
+  const { state, run } = useAction(async (act: CollectionAction) => {
     setSaid(undefined)
     setSaid(await act())
   })
-  async function runAndShow(act: Act) {
+  async function runAndShow(act: CollectionAction) {
     const changed = new Promise<boolean>(resolve => {
       onChange.current = () => resolve(true)
     })
@@ -128,7 +128,7 @@ export function useActs(shown: unknown) {
     return isDone
   }
   return {
-    run: (act: Act) => keysWaitFor(runAndShow(act)),
+    run: (act: CollectionAction) => keysWaitFor(runAndShow(act)),
     forget: () => setSaid(undefined),
     outcome: said ? (
       <Callout tone={said.tone} title={said.title}>

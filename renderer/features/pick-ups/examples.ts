@@ -1,7 +1,7 @@
-import type { PickUp } from '#shared/pick-ups/pick-up'
+import type { Collection } from '#shared/pick-ups/pick-up'
 
 const deed = { at: '2026-03-12T08:40:00.000Z', byName: 'Ines Calder' }
-const people: (Pick<PickUp, 'name' | 'state'> & Partial<PickUp>)[] = [
+const people: (Pick<Collection, 'name' | 'state'> & Partial<Collection>)[] = [
   { name: 'Maeve Ahern', state: 'reserved', dueMinor: 76_00, reservedUntil: deed.at, called: deed },
   { name: 'Tom Brandt', state: 'printed', note: '18:45, Taxi', goods: [{ count: 1 }] },
   { name: 'Elif Çelik', state: 'unprinted', otherTickets: 2 },
@@ -16,7 +16,7 @@ const people: (Pick<PickUp, 'name' | 'state'> & Partial<PickUp>)[] = [
   },
 ]
 const rows = people.map(
-  (person, n): PickUp => ({
+  (person, n): Collection => ({
     orderId: `order-${n}`,
     number: `T01-00012${n}`,
     phone: `020 7946 001${n}`,

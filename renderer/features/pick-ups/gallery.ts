@@ -1,10 +1,10 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { exampleList } from '../waiting/example-lists'
 
 const path = '/tonight/:seated/pick-ups'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'pick-ups/full': { path, keys: ['ArrowDown'], shows: ({ pickUpsText }) => pickUpsText.acts.extend },
   'pick-ups/offer': {
     path,

@@ -6,8 +6,8 @@ import { firstAndLast } from '#shared/customers/surname'
 import type { EventSummary } from '#shared/events/contract'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { isTypedNumber } from '#shared/orders/numbers'
-import type { PickUpList } from '#shared/pick-ups/contract'
-import { isAwaited, isOverdue, isToHandOut, isToPay, type PickUp } from '#shared/pick-ups/pick-up'
+import type { CollectionList } from '#shared/pick-ups/contract'
+import { isAwaited, isOverdue, isToHandOut, isToPay, type Collection } from '#shared/pick-ups/pick-up'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { ConfirmPrompt, confirmIfNeeded, useIsAnswerKey } from '../../ui/confirm-prompt'
@@ -23,7 +23,7 @@ import { PaperLine } from '../selling/paper/paper-line'
 import { printAgain } from '../selling/paper/print-again'
 import { useFigures } from '../waiting/figures'
 import {
-  type Act,
+  type CollectionAction,
   extend,
   handOut,
   leave,
@@ -53,10 +53,10 @@ export function PickUpsPage({ event }: { event: EventSummary }) {
   )
 }
 
-const isPickUp = ({ state }: PickUp) => state !== 'delivered'
+const isPickUp = ({ state }: Collection) => state !== 'delivered'
 
 /** Those who are still awaited come first. Only a search shows those who got their tickets in another way. */
-function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
+function rowsFor(all: readonly Collection[], typed: string): Collection[] {
   const [fits, isSeat] = [seeker(typed), seeksSeat(typed)]
   const named = all.filter(row =>
     typed.trim()
@@ -66,7 +66,7 @@ function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
         fits(searchText(row.name ?? '', { phone: row.phone }))
       : isPickUp(row),
   )
-  const isSpelledSo = ({ name = '' }: PickUp) => ` ${folded(name)}`.includes(` ${folded(typed)}`)
+  const isSpelledSo = ({ name = '' }: Collection) => ` ${folded(name)}`.includes(` ${folded(typed)}`)
   named.sort((one, other) => Number(isSpelledSo(other)) - Number(isSpelledSo(one)))
   const rows =
     named.length > 0 ? named : all.filter(row => fits(searchText(`${row.guestOf ?? ''} ${row.note ?? ''}`)))
@@ -74,13 +74,13 @@ function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
 }
 
 /** Guests give their surnames, so those that fit come first. */
-function namesLike(all: readonly PickUp[], typed: string): string[] {
+function namesLike(all: readonly Collection[], typed: string): string[] {
   const names = new Set(all.flatMap(({ name }) => (name && soundsLike(typed, name) ? name : [])))
   const bySurname = (name: string) => Number(soundsLike(typed, firstAndLast(name).last))
   return [...names].sort((one, other) => bySurname(other) - bySurname(one))
 }
 
-function List({ event, list }: { event: EventSummary; list: PickUpList }) {
+function List({ event, list }: { event: EventSummary; list: CollectionList }) {
   const [, navigate] = useLocation()
   const [typed, setTyped] = useState('')
   // The id of an order, or the username of a wish that may get one. So no key meets another guest when the list changes.
@@ -111,7 +111,7 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const move = (step: number) =>
     setChosenId((rows[chosen ? rows.indexOf(chosen) + step : 0] ?? chosen)?.orderId)
   /** The next guest's name replaces this one's. */
-  function run(act: Act) {
+  function run(act: CollectionAction) {
     field.current?.focus()
     field.current?.select()
     acts.run(act)
@@ -195,10 +195,10 @@ function RowActs({
   serve,
   run,
 }: {
-  row: PickUp
+  row: Collection
   event: EventSummary
   serve(): void
-  run(act: Act): void
+  run(act: CollectionAction): void
 }) {
   const [, navigate] = useLocation()
   const { wish: entry } = row

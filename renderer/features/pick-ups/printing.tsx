@@ -1,16 +1,16 @@
-import type { PickUpList } from '#shared/pick-ups/contract'
+import type { CollectionList } from '#shared/pick-ups/contract'
 import { isToPrint } from '#shared/pick-ups/pick-up'
 import { usePaper } from '../../stores/paper'
 import { terminal } from '../../transport'
 import { KeyedButton } from '../../ui/keyed-button'
 import { laterText } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
-import type { Act } from './acts'
+import type { CollectionAction } from './acts'
 
 const { acts: text, cannotPrint } = laterText.pickUpsText
 
 /** The button that prints the envelopes, or stops that. Where there is no button, its key says why. */
-export function Printing({ eventId, list, run }: { eventId: string; list: PickUpList; run(act: Act): void }) {
+export function Printing({ eventId, list, run }: { eventId: string; list: CollectionList; run(act: CollectionAction): void }) {
   const hasPrinter = usePaper(paper => paper.known && paper.printer.state !== 'none')
   const missing = list.rows.filter(isToPrint).length
   const { print, stopPrinting } = terminal.pickUps

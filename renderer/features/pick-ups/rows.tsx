@@ -1,4 +1,4 @@
-import { isToPay, type PickUp } from '#shared/pick-ups/pick-up'
+import { isToPay, type Collection } from '#shared/pick-ups/pick-up'
 import { placesBySection, placesInWords } from '../../sale/rules/row-seats'
 import { classes } from '../../ui/classes'
 import { Money } from '../../ui/money'
@@ -17,9 +17,9 @@ const placesShown = 12
 /** The list. Its keys are those of the search field, which keeps the focus. */
 export function Rows(props: {
   id: string
-  rows: readonly PickUp[]
-  chosen: PickUp | undefined
-  onChoose(row: PickUp): void
+  rows: readonly Collection[]
+  chosen: Collection | undefined
+  onChoose(row: Collection): void
 }) {
   const { id, rows, chosen, onChoose } = props
   const now = useNow(15_000)
@@ -77,7 +77,7 @@ export function Rows(props: {
   )
 }
 
-function Tickets({ row }: { row: PickUp }) {
+function Tickets({ row }: { row: Collection }) {
   const { places, otherTickets } = row
   const areas = new Set(places.map(({ areaName }) => named(areaName)))
   const seats = places.flatMap(({ areaName, placeLabel }) => (placeLabel === areaName ? [] : placeLabel))

@@ -1,11 +1,11 @@
-import { isOverdue, type PickUp } from '#shared/pick-ups/pick-up'
+import { isOverdue, type Collection } from '#shared/pick-ups/pick-up'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { dayAndTime } from '../../ui/dates'
 import { laterText } from '../../ui/text/later'
 
 const text = laterText.pickUpsText
-const tones: Partial<Record<PickUp['state'], Tone>> = {
+const tones: Partial<Record<Collection['state'], Tone>> = {
   reserved: 'accent',
   unpaid: 'accent',
   unprinted: 'ok',
@@ -14,7 +14,7 @@ const tones: Partial<Record<PickUp['state'], Tone>> = {
 }
 
 /** A pick-up's state, and who last did something about it. */
-export function StateTag({ row, now }: { row: PickUp; now: number }) {
+export function StateTag({ row, now }: { row: Collection; now: number }) {
   const { state, reservedUntil, called, collected, answer, guestOf } = row
   const timeZone = useTimeZone()
   const when = (at: string) => dayAndTime(at, now, timeZone)

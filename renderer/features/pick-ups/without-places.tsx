@@ -7,7 +7,7 @@ import { tonightPath, withWaitingEntryOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
 import { useWaitingList } from '../waiting/use-waiting-list'
 import { entriesFor, statusInWords } from '../waiting/waiting-list-entries'
-import { type Act, markHere } from './acts'
+import { type CollectionAction, markHere } from './acts'
 
 const text = laterText.waitingText
 
@@ -20,7 +20,7 @@ export function WithoutPlaces({
 }: {
   eventId: string
   typed: string
-  run(act: Act): void
+  run(act: CollectionAction): void
   onChoose(username: string): void
 }) {
   const timeZone = useTimeZone()

@@ -1,5 +1,5 @@
 import type { EventInDetail, OwnEvent } from '#shared/promoters/contract'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
 const presenter = 'Nordlicht'
 const user = { username: 'olga', name: 'Olga Berg', role: 'customer', presenter }
@@ -44,7 +44,7 @@ const detail: EventInDetail = {
   ],
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'organisers/full': {
     path: '/manage/organisers',
     answers: {

@@ -55,7 +55,7 @@ function Failed({ problem }: { problem: string }) {
   )
 }
 
-interface SaidProps {
+interface StatusMessageProps {
   icon: ReactNode
   title: string
   /** Shows only when it takes longer than a moment. */
@@ -63,7 +63,7 @@ interface SaidProps {
   children: ReactNode
 }
 
-function Said({ icon, title, isLate = false, children }: SaidProps) {
+function Said({ icon, title, isLate = false, children }: StatusMessageProps) {
   return (
     <div className={`grid h-full place-content-center p-6 ${isLate ? 'animate-appear' : ''}`}>
       <div role="status" className="w-110 text-center">

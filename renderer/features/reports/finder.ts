@@ -1,5 +1,5 @@
 import { answersTo, folded } from '#shared/base/folded'
-import { type Found, mostOfAKind } from '../../ui/finder'
+import { type SearchResult, mostOfAKind } from '../../ui/finder'
 import { booksText, reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
 import { topics } from './views'
@@ -14,7 +14,7 @@ const all = topics.flatMap(topic =>
 )
 
 /** The views whose name, page or question has the typed words; those of that name first. A topic's whole name means its first view. */
-export function findReports(typed: string): Found[] {
+export function findReports(typed: string): SearchResult[] {
   if (typed.trim() === '') return []
   const whole = all.find(({ topic }) => topic && folded(topic) === folded(typed.trim()))
   const named = all.filter(({ found }) => answersTo(typed, found.title))

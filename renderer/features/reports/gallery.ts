@@ -1,6 +1,6 @@
 import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
 import { audienceStates } from './audience/gallery'
 import { plusDays } from './rules/days'
@@ -60,12 +60,12 @@ const reports = {
   'hall-plan': '?productionId=salt-road',
   settlement: '?eventId=:seated',
 }
-const reportStates = Object.entries(reports).map(([name, filter]): [string, State] => [
+const reportStates = Object.entries(reports).map(([name, filter]): [string, GalleryState] => [
   `reports/${name}`,
   { path: `/reports/${name}${filter}`, shows: ({ reportsText }) => reportsText.out.label },
 ])
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   ...audienceStates,
   'reports/donors': {
     path: '/reports/donors',

@@ -2,15 +2,15 @@ import { CalendarSearch } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Button } from '../../ui/button'
 import { reportsText } from '../../ui/text/later'
-import { type Asked, addressOf } from './rules/asked'
-import type { NamedPeriod, Period } from './rules/days'
+import { type ReportSelection, addressOf } from './rules/asked'
+import type { NamedPeriod, ReportPeriod } from './rules/days'
 
 const text = reportsText.empty
 
 /** Explains why a report is empty, and suggests a period that may have data. */
 export function NothingToShow(props: {
-  asked: Asked
-  period: Period
+  asked: ReportSelection
+  period: ReportPeriod
   isOfNow: boolean
   /** The message for a report whose rows are not sales. */
   none?: { title: string; body: string } | undefined
@@ -42,7 +42,7 @@ export function NothingToShow(props: {
   )
 }
 
-function widerThan(period: Period): NamedPeriod | undefined {
+function widerThan(period: ReportPeriod): NamedPeriod | undefined {
   if (period === 'everything') return undefined
   return period === 'today' || period === 'yesterday' || period === 'week' ? '28-days' : 'everything'
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react'
 import { CopyState } from './copy-state'
-import { daysOf, type Period } from './rules/days'
+import { daysOf, type ReportPeriod } from './rules/days'
 import { openingPeriod } from './rules/opening'
 import { useAsked } from './use-asked'
 import { rowsOf, useReports } from './use-reports'
@@ -12,7 +12,7 @@ import { useVenueMoment } from './use-venue'
  */
 export function OnDayWithSales(props: {
   usual: 'today' | 'yesterday'
-  children(opening: Period): ReactNode
+  children(opening: ReportPeriod): ReactNode
 }) {
   const { usual, children } = props
   const [{ period, currency }] = useAsked()

@@ -1,7 +1,7 @@
 import type { ReportName } from '#shared/reports/reports'
 import { reportsText, visitorsText } from '../../ui/text/later'
 import { listAddress } from './audience/list-address'
-import type { Asked } from './rules/asked'
+import type { ReportSelection } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
 import type { ReportRow } from './rules/table'
 
@@ -17,7 +17,7 @@ export interface ChartPlan {
 }
 
 /** What a report's page adds to its definition in shared/reports/reports.ts. */
-export interface ReportPage {
+export interface ReportPageSpec {
   /** The report that it shows, if that is not the one of its address. */
   shows?: ReportName
   /** The report that adds up its dates. The page begins with that one. */
@@ -43,12 +43,12 @@ export interface ReportPage {
   comparesEvents?: true
   /** A row's link: to another report, filtered by the row's columns, or to the order that a column names. */
   leadsTo?:
-    | { report: ReportName; by: Partial<Record<keyof Asked | 'day', string>> }
+    | { report: ReportName; by: Partial<Record<keyof ReportSelection | 'day', string>> }
     | { order: string }
-    | ((row: ReportRow, asked: Asked) => string)
+    | ((row: ReportRow, asked: ReportSelection) => string)
 }
 
-const planned = <Name extends ReportName>(pages: Record<Name, ReportPage>) => pages
+const planned = <Name extends ReportName>(pages: Record<Name, ReportPageSpec>) => pages
 
 /** The reports that are shown as a chart above a table. views.ts gives each its place. */
 export const reportPages = planned({
@@ -175,7 +175,7 @@ export const reportPages = planned({
 export type PlainReport = keyof typeof reportPages
 
 /** A report's default period. */
-export const usualPeriod = ({ period }: ReportPage): NamedPeriod =>
+export const usualPeriod = ({ period }: ReportPageSpec): NamedPeriod =>
   period === undefined ? '28-days' : period === 'none' ? 'everything' : period
 
 export const pathOf = (view: string) => `/reports/${view}`

@@ -21,7 +21,7 @@ import { type PlainReport, reportPages, usualPeriod } from './pages'
 import { ReportHead } from './report-head'
 import { filterOf, ofWholeVenue } from './rules/asked'
 import { chosenIn, marksIn } from './rules/choices'
-import type { Period } from './rules/days'
+import type { ReportPeriod } from './rules/days'
 import { comparedIn } from './rules/last-like'
 import { narrowedTo } from './rules/narrowed'
 import { periodText } from './rules/period-text'
@@ -42,7 +42,7 @@ function heightOf(chart: ChartData): number {
 }
 
 /** The page of any report: its question, a chart and the table. pages.ts has the specifics of each report. */
-export function ReportPage({ view, opening }: { view: PlainReport; opening?: Period }) {
+export function ReportPage({ view, opening }: { view: PlainReport; opening?: ReportPeriod }) {
   const page = reportPages[view]
   const [given, ask] = useAsked(opening)
   const asked = useMemo(() => (page.isOfVenue ? ofWholeVenue(given) : given), [page, given])

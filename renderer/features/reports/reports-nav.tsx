@@ -7,12 +7,12 @@ import { reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
 import { addressOf, carriedOn } from './rules/asked'
 import { useAsked } from './use-asked'
-import { type Topic, topics, type View } from './views'
+import { type ReportTopic, topics, type ReportViewSpec } from './views'
 
-type HrefOf = (view: View) => string
+type HrefOf = (view: ReportViewSpec) => string
 
 /** The filter carries over from one view to the next, also past a view that opens without it. */
-export function useHrefOf(here: View | undefined): HrefOf {
+export function useHrefOf(here: ReportViewSpec | undefined): HrefOf {
   const [asked] = useAsked()
   const [before, setBefore] = useState(asked)
   if (!here?.opensUnfiltered && addressOf('', before) !== addressOf('', asked)) setBefore(asked)
@@ -24,7 +24,7 @@ export function useHrefOf(here: View | undefined): HrefOf {
 }
 
 /** Lists the pages, each with the question that it answers. */
-export function ReportsNav({ here, hrefOf }: { here: Topic; hrefOf: HrefOf }) {
+export function ReportsNav({ here, hrefOf }: { here: ReportTopic; hrefOf: HrefOf }) {
   const id = useId()
   useAsOrderOrigin(appText.screens.reports)
   return (
@@ -58,7 +58,7 @@ export function ReportsNav({ here, hrefOf }: { here: Topic; hrefOf: HrefOf }) {
 }
 
 /** The views of a page that has several. */
-export function ViewTabs({ topic, here, hrefOf }: { topic: Topic; here: View; hrefOf: HrefOf }) {
+export function ViewTabs({ topic, here, hrefOf }: { topic: ReportTopic; here: ReportViewSpec; hrefOf: HrefOf }) {
   if (topic.views.length < 2) return null
   return (
     <nav

@@ -1,13 +1,13 @@
 import { useMemo } from 'react'
 import { useLocation, useSearch } from 'wouter'
-import { type Asked, addressOf, readAsked } from './rules/asked'
-import type { Period } from './rules/days'
+import { type ReportSelection, addressOf, readAsked } from './rules/asked'
+import type { ReportPeriod } from './rules/days'
 
 /**
  * The parameters in the address, and a setter that navigates to a new address.
  * @param opening the period, where the address names none
  */
-export function useAsked(opening?: Period): [asked: Asked, ask: (asked: Asked) => void] {
+export function useAsked(opening?: ReportPeriod): [asked: ReportSelection, ask: (asked: ReportSelection) => void] {
   const search = useSearch()
   const [path, navigate] = useLocation()
   const asked = useMemo(

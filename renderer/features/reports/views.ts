@@ -13,7 +13,7 @@ import { ProductionPage } from './production/production-page'
 import { StatementPage } from './statement/statement-page'
 
 /** A tab of a page, at `/reports/PATH`: a report of pages.ts, or a component of its own. */
-export type View = {
+export type ReportViewSpec = {
   name: string
   /** Further words by which the palette finds it. */
   words?: string
@@ -24,9 +24,9 @@ export type View = {
 } & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
 
 const names = reportsText.pages
-const plain = (path: PlainReport): View => ({ path, name: names[path] })
+const plain = (path: PlainReport): ReportViewSpec => ({ path, name: names[path] })
 
-const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]> = {
+const views: Record<keyof typeof reportsText.topics, readonly [ReportViewSpec, ...ReportViewSpec[]]> = {
   sales: [
     { path: 'overview', name: reportsText.overview, Component: Overview },
     plain('by-event'),
@@ -107,4 +107,4 @@ export const topics = (Object.keys(views) as (keyof typeof views)[]).map(key => 
   ...reportsText.topics[key],
   views: views[key],
 }))
-export type Topic = (typeof topics)[number]
+export type ReportTopic = (typeof topics)[number]

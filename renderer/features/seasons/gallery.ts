@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Renewed, SeasonProposal, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import type { Recording } from '../../gallery/recording'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { seasonTicketPath } from '../../ui/paths'
 import { packagePath, packagesPath } from './office/paths'
 
@@ -79,10 +79,10 @@ const sale = {
   role: 'cashier',
   change: withMap,
   keys: ['F1', 'F1'],
-} satisfies Partial<State>
+} satisfies Partial<GalleryState>
 const soldOut = { reason: 'sold-out', name: 'Ferry' } as const
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'season-ticket/full': {
     ...sale,
     answers: { ...listed, 'seasons.propose': proposal },

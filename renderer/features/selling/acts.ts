@@ -15,7 +15,7 @@ import {
 import { choosableLines } from '../../sale/rules/bill'
 import type { Elsewhere } from '../../sale/rules/elsewhere'
 import { type Adding, noSuchPriceNotice, notHeld, noticeOf, type Remedy } from '../../sale/rules/notices'
-import { type Offer, offerForZone, priceFor } from '../../sale/rules/offers'
+import { type TicketOffer, offerForZone, priceFor } from '../../sale/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../sale/rules/picks'
 import { type PlaceId, placeOf } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
@@ -28,7 +28,7 @@ import { answersQuestion } from '../../ui/one-press'
 import { originOfLent } from '../../ui/order-origin'
 import { isStrayEnter } from '../../ui/stray-enter'
 import { counterText, named } from '../../ui/text'
-import { type Choice, currentChoice } from './choice'
+import { type EventSelection, currentChoice } from './choice'
 import { clearDigits, useDesk } from './desk'
 import {
   exchangeAndGiveBack,
@@ -155,13 +155,13 @@ export function bestSeats(accessible: 0 | 1): void {
 }
 
 /** Holds one of the best seats for each ticket still to be exchanged, with the old ticket's price type. */
-function bestInstead(choice: Choice, otherwise: string) {
+function bestInstead(choice: EventSelection, otherwise: string) {
   const [wanted = otherwise, ...others] = stillWantedNow()
   for (const priceType of [wanted, ...others]) addSeats(choice, priceType, 1)
 }
 
 /** Adds tickets of general admission. */
-function addTickets({ type, whyNot }: Offer, priceType: string, count: number): void {
+function addTickets({ type, whyNot }: TicketOffer, priceType: string, count: number): void {
   const choice = currentChoice()
   const price = type.prices.find(price => price.priceType === priceType)
   const { sells } = type
@@ -196,7 +196,7 @@ export function toggleSeat(place: PlaceId, zone: string): void {
 
 /** Reports that the chosen ticket type lacks this price, and offers the types that have it. */
 async function refusePrice(
-  choice: Choice,
+  choice: EventSelection,
   type: TicketType,
   { priceType, name }: Pick<Price, 'priceType' | 'name'>,
 ) {
@@ -212,7 +212,7 @@ async function refusePrice(
   notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))
 }
 
-function refuseToSell({ inventory }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {
+function refuseToSell({ inventory }: EventSelection, type: TicketType, reason: NonNullable<TicketOffer['whyNot']>) {
   const failure = new Refusal('NOT_ON_SALE', {
     name: `${inventory.event.name}, ${type.name}`,
     start: inventory.event.start,

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import {
   chosenOffer,
-  type Offer,
+  type TicketOffer,
   offersOf,
   type PriceKey,
   priceKeys,
@@ -16,10 +16,10 @@ import { useDesk } from './desk'
  * The offers of the event on the screen, and the one that the price keys sell. Actions get the whole venue. Components
  * that draw tickets and keys get it without its places, which change many times a second.
  */
-export interface Choice<H extends InventoryFacts = PlannedInventory> {
+export interface EventSelection<H extends InventoryFacts = PlannedInventory> {
   inventory: H
-  offers: readonly Offer[]
-  chosen: Offer | undefined
+  offers: readonly TicketOffer[]
+  chosen: TicketOffer | undefined
   /** The price types for F1 to F8, then those shown in a list. */
   keys: readonly PriceKey[]
 }
@@ -27,14 +27,14 @@ export interface Choice<H extends InventoryFacts = PlannedInventory> {
 /** Sales open and close at set times; the screen checks the clock at this interval. */
 const lookEveryMs = 10_000
 
-function choiceOf(inventory: PlannedInventory, ticketType: string | undefined, nowMs: number): Choice {
+function choiceOf(inventory: PlannedInventory, ticketType: string | undefined, nowMs: number): EventSelection {
   const offers = offersOf(inventory, nowMs, timeZoneNow())
   const chosen = chosenOffer(offers, ticketType)
   return { inventory, offers, chosen, keys: priceKeys(offers, inventory.priceTypes) }
 }
 
 /** The choice now; undefined while no venue is on the screen. */
-export function currentChoice(): Choice | undefined {
+export function currentChoice(): EventSelection | undefined {
   const state = useInventory.getState()
   return state.status === 'shown'
     ? choiceOf(state.inventory, useDesk.getState().ticketType, Date.now())
@@ -49,7 +49,7 @@ export function chooseUsual(): void {
 }
 
 /** `currentChoice` as a hook. `offers` stays the same object while nothing about the tickets changes. */
-export function useChoice(inventory: InventoryFacts): Choice<InventoryFacts> {
+export function useChoice(inventory: InventoryFacts): EventSelection<InventoryFacts> {
   const ticketType = useDesk(state => state.ticketType)
   const now = useNow(lookEveryMs)
   const { event, ticketTypes } = inventory

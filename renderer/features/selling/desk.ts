@@ -1,15 +1,15 @@
 import { create } from 'zustand'
-import type { Seating } from '#shared/selling/why-best'
+import type { SeatingExplanation } from '#shared/selling/why-best'
 import { exchangeInForce } from '../../sale/exchange/exchange-store'
 import { notify, undoing, useExchange, useNotice, useTill } from '../../sale/page-till'
-import type { Sale } from '../../sale/payment/sale'
+import type { CurrentSale } from '../../sale/payment/sale'
 import type { PlaceId } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
 import { allOf } from '../../stores/follow-feed'
 import { counterText } from '../../ui/text'
 
 /** Seats that the price keys chose. The next key moves the group to the best seats for its new size. */
-export interface Group {
+export interface SeatGroup {
   eventId: string
   ticketType: string
   places: readonly PlaceId[]
@@ -18,7 +18,7 @@ export interface Group {
   /** Other seats that the same party was shown before, and gave back. */
   passed: readonly (readonly PlaceId[])[]
   /** The seats' arrangement when they were held, and why they were chosen. */
-  seating: Seating
+  seating: SeatingExplanation
 }
 
 /** Price key presses not yet sent to the terminal. Presses during a hold are sent together after it. */
@@ -37,7 +37,7 @@ export interface DeskState {
   ticketType: string | undefined
   /** The digits typed so far: a ticket count or the cash received. */
   typed: string
-  group: Group | undefined
+  group: SeatGroup | undefined
   gathering: Gathering | undefined
   /** Gatherings that are queued or sent, until the basket shows the answer. */
   asking: readonly Gathering[]
@@ -74,7 +74,7 @@ export function clearChoice(): void {
   notify(undefined)
 }
 
-const isDeclined = (sale: Sale) => sale.step === 'device' && sale.is === 'declined'
+const isDeclined = (sale: CurrentSale) => sale.step === 'device' && sale.is === 'declined'
 
 /** Keeps the desk in step with the till. @returns how to stop it */
 export function followTill(onNextCustomer: () => void): () => void {

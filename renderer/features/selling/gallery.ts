@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { arabicTitle, longNames, longTitle, loseQuorum, rightToLeft } from '../../gallery/troubles'
 
 const standing = { path: '/counter/:standing', role: 'cashier' } as const
@@ -22,7 +22,7 @@ const afterExchange = (end: object) => ({
 })
 
 /** An exchange of the recorded order's first ticket, which has cost more than the basket. */
-const givesBack: Omit<State, 'shows'> = {
+const givesBack: Omit<GalleryState, 'shows'> = {
   ...seated,
   remembers: {
     'ticketcd.exchange': JSON.stringify({
@@ -37,7 +37,7 @@ const givesBack: Omit<State, 'shows'> = {
   },
 }
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
   'counter/empty': { ...standing, shows: ({ counterText }) => counterText.emptyBasket },
   'counter/nothing-on-sale': {

@@ -8,7 +8,7 @@ import { amountText } from '../../ui/text'
 import { settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
 import type { SellingCardProps } from './parts/use-settings'
@@ -88,11 +88,11 @@ export function FeeCard({ now, currency: ofVenue, onSaved }: SellingCardProps) {
   )
 }
 
-function problemsOf(draft: FeeDraft, currency: string): Problems {
+function problemsOf(draft: FeeDraft, currency: string): FormProblems {
   const { fee } = sellingSettings.shape
   const found = {
     feeName: draft.hasFee && textProblem(fee.unwrap().shape.name, draft.feeName, say),
     fee: draft.hasFee && !typedPrice(draft.fee.trim(), currency) && say.amount(currency),
   }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
 }

@@ -1,7 +1,7 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { refused, signedOut } from '../../gallery/troubles'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'first-start/empty': {
     ...signedOut,
     change: ({ answers }) => Object.assign(answers['system.welcome'], { empty: true }),

@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import { Redirect, useLocation, useRoute } from 'wouter'
 import { mayCall } from '#shared/users/roles'
-import { inOrder, type Setting, type SettingsPageName, settingsPath } from '../../declared/feature'
+import { inOrder, type SettingDeclaration, type SettingsPageName, settingsPath } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
 import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
@@ -56,7 +56,7 @@ function Cards({ page }: { page: SettingsPageName }) {
 }
 
 /** A card comes into view, and takes the focus, when the palette asks for it. */
-function Declared({ card: { also, Component } }: { card: Setting }) {
+function Declared({ card: { also, Component } }: { card: SettingDeclaration }) {
   const box = useAskedField(also)
   return (
     <div ref={box} tabIndex={-1} className="outline-none empty:hidden">

@@ -7,7 +7,7 @@ import { settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 import { typedBasisPoints } from '../../ui/typed-numbers'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
 import type { SellingCardProps } from './parts/use-settings'
@@ -23,7 +23,7 @@ function taxOf({ rate, taxName }: TypedTax) {
   return rate.trim() === '' ? null : { name: taxName.trim(), basisPoints: typedBasisPoints(rate) ?? 0 }
 }
 
-function problemsOf({ rate, taxName }: TypedTax): Problems {
+function problemsOf({ rate, taxName }: TypedTax): FormProblems {
   if (rate.trim() === '') return {}
   const ofName = textProblem(sellingSettings.shape.tax.unwrap().shape.name, taxName, say)
   return {

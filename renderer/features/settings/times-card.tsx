@@ -4,7 +4,7 @@ import { NumberField, typedCount } from '../../ui/number-field'
 import { settingsText } from '../../ui/text/later'
 import { hoursText, minutesText, typedHours, typedMinutes } from '../../ui/typed-numbers'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
 import type { SellingCardProps } from './parts/use-settings'
@@ -15,7 +15,7 @@ const aDay = { least: 1, most: 1_440 }
 const upToADay = { least: 0, most: 1_440 }
 const upToAMonth = { least: 0, most: 720 }
 
-interface Times {
+interface TimeLimitsDraft {
   hold: string
   extensions: string
   aside: string
@@ -23,7 +23,7 @@ interface Times {
   correctWithin: string
 }
 
-const timesOf = (selling: SellingSettings): Times => ({
+const timesOf = (selling: SellingSettings): TimeLimitsDraft => ({
   hold: minutesText(selling.holdTtlMs),
   extensions: String(selling.maxExtensions),
   aside: minutesText(selling.asideTtlMs),
@@ -32,7 +32,7 @@ const timesOf = (selling: SellingSettings): Times => ({
 })
 
 /** Applies `typed` to the settings; an unreadable value leaves its setting unchanged. */
-const withTimes = (selling: SellingSettings, typed: Times): SellingSettings => ({
+const withTimes = (selling: SellingSettings, typed: TimeLimitsDraft): SellingSettings => ({
   ...selling,
   holdTtlMs: typedMinutes(typed.hold, aDay) ?? selling.holdTtlMs,
   maxExtensions: typedCount(typed.extensions) ?? selling.maxExtensions,
@@ -48,7 +48,7 @@ export function TimesCard({ now, onSaved }: SellingCardProps) {
     onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
     forget()
   })
-  const field = (name: keyof Times, unit: string, problems: Problems) => ({
+  const field = (name: keyof TimeLimitsDraft, unit: string, problems: FormProblems) => ({
     name,
     unit,
     label: text[name],
@@ -77,7 +77,7 @@ export function TimesCard({ now, onSaved }: SellingCardProps) {
   )
 }
 
-function problemsOf({ hold, extensions, aside, voidWithin, correctWithin }: Times): Problems {
+function problemsOf({ hold, extensions, aside, voidWithin, correctWithin }: TimeLimitsDraft): FormProblems {
   const often = typedCount(extensions)
   const found = {
     hold: typedMinutes(hold, aDay) === undefined && say.minutes,
@@ -86,5 +86,5 @@ function problemsOf({ hold, extensions, aside, voidWithin, correctWithin }: Time
     voidWithin: typedMinutes(voidWithin, upToADay) === undefined && say.voidMinutes,
     correctWithin: typedHours(correctWithin, upToAMonth) === undefined && say.hours,
   }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
 }

@@ -16,7 +16,7 @@ import { SuggestField } from '../../ui/suggest-field'
 import { settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import type { FormProblems } from '../../ui/use-form'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
 
@@ -71,7 +71,7 @@ export function VenueCard({
     set({ timeZone, ...(currency && { currency }) })
   }
   const wanted = { ...draft, timeZone: zone ?? '' }
-  const field = (name: keyof VenueSettings, problems: Problems) => ({
+  const field = (name: keyof VenueSettings, problems: FormProblems) => ({
     name,
     label: text[name],
     value: draft[name],
@@ -146,7 +146,7 @@ function ShiftedTimes({ from, to }: Record<'from' | 'to', string>) {
   )
 }
 
-function problemsOf({ name, city, address, paperNote, accent, timeZone }: VenueSettings): Problems {
+function problemsOf({ name, city, address, paperNote, accent, timeZone }: VenueSettings): FormProblems {
   const { shape } = venueSettings
   const found = {
     name: textProblem(shape.name, name, say),
@@ -156,5 +156,5 @@ function problemsOf({ name, city, address, paperNote, accent, timeZone }: VenueS
     accent: !shape.accent.safeParse(accent).success && say.accent,
     timeZone: !timeZone && say.zone,
   }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
 }

@@ -1,9 +1,9 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { notUp, signedOut, withStatus } from '../../gallery/troubles'
 
 const cause = { code: 'shut-out', detail: '' } as const
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'kept-out/failing': {
     ...notUp,
     ...withStatus({

@@ -7,9 +7,9 @@ import { TextField } from '../../ui/field'
 import { tillsText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
-type Wanted = Parameters<typeof terminal.settings.renameTill>[0]
+type RenameTillInput = Parameters<typeof terminal.settings.renameTill>[0]
 
-const rename = async (wanted: Wanted) => void (await terminal.settings.renameTill(wanted))
+const rename = async (wanted: RenameTillInput) => void (await terminal.settings.renameTill(wanted))
 
 /** Renames a till. */
 export function RenameForm(props: { terminalId: string; name: string | undefined; onEnd(): void }) {

@@ -1,19 +1,19 @@
 import type { EventSummary } from '#shared/events/contract'
 import { salesEndMs } from '#shared/events/event'
 
-type Timed = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status' | 'postponedFrom'>
-type DayOf = (at: number) => number
+type EventSchedule = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status' | 'postponedFrom'>
+type BusinessDayResolver = (at: number) => number
 
 /** The day under which an event is opened: today while a festival lasts, and otherwise its first day. */
-export function shownDayOf({ start, end = start }: Timed, today: number, dayOf: DayOf): number {
+export function shownDayOf({ start, end = start }: EventSchedule, today: number, dayOf: BusinessDayResolver): number {
   return Math.max(dayOf(Date.parse(start)), Math.min(today, dayOf(Date.parse(end))))
 }
 
 /** The performances by business day, in the order of the days. Today is there even if nothing is on. */
-export function byDay<Row extends Timed>(
+export function byDay<Row extends EventSchedule>(
   events: readonly Row[],
   today: number,
-  dayOf: DayOf,
+  dayOf: BusinessDayResolver,
 ): Map<number, Row[]> {
   const days = new Map<number, Row[]>([[today, []]])
   for (const event of events) {
@@ -25,14 +25,14 @@ export function byDay<Row extends Timed>(
 }
 
 /** After midnight, the evening before goes on only if it has a performance. */
-export const todayOf = (events: readonly Timed[], businessDay: number, calendarDay: number, dayOf: DayOf) =>
+export const todayOf = (events: readonly EventSchedule[], businessDay: number, calendarDay: number, dayOf: BusinessDayResolver) =>
   byDay(events, businessDay, dayOf).get(businessDay)?.length ? businessDay : calendarDay
 
 /** Whether the performance was to be on this day, and was moved to another. Its guests may come even if that one is cancelled. */
 export const wasPostponedFrom = (
   day: number,
-  { postponedFrom, start, status }: Timed,
-  dayOf: DayOf,
+  { postponedFrom, start, status }: EventSchedule,
+  dayOf: BusinessDayResolver,
 ): boolean =>
   postponedFrom !== undefined &&
   status !== 'archived' &&
@@ -40,7 +40,7 @@ export const wasPostponedFrom = (
   dayOf(Date.parse(start)) !== day
 
 /** The performance that the staff are working for: the first that still sells, or else the day's last. */
-export function upcoming<Row extends Timed>(events: readonly Row[], nowMs: number): Row | undefined {
+export function upcoming<Row extends EventSchedule>(events: readonly Row[], nowMs: number): Row | undefined {
   const ahead = events.filter(event => event.status === 'on-sale' && salesEndMs(event) > nowMs)
   return ahead.find(({ end }) => !end) ?? ahead[0] ?? events.at(-1)
 }

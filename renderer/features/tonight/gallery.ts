@@ -1,6 +1,6 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'tonight/full': { path: '/tonight/:seated', shows: ({ tonightText }) => tonightText.sold },
   'tonight/postponed': {
     path: '/tonight',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { emptySheet, type Sheet, ticked } from '#shared/training/sheet'
+import { emptySheet, type TrainingSheet, ticked } from '#shared/training/sheet'
 import { missOf, turnedTo, withSheet } from './lesson'
 
 const empty = emptySheet(['change', 'family', 'gift'])
@@ -12,7 +12,7 @@ it('goes on to the next open exercise only when the shown one is ticked off', ()
 })
 
 it('tells a miss only of a try that was made while its exercise was shown', () => {
-  const tried: Sheet = { tries: 1, rows: empty.rows.map(row => ({ ...row, miss: 'notOne' })) }
+  const tried: TrainingSheet = { tries: 1, rows: empty.rows.map(row => ({ ...row, miss: 'notOne' })) }
   const lesson = withSheet(withSheet(undefined, empty), tried)
   expect(missOf(lesson)).toBe('notOne')
   expect(missOf(turnedTo(lesson, 1))).toBeUndefined()

@@ -1,9 +1,9 @@
 import type { Exercise } from '#shared/training/exercises'
-import type { Sheet } from '#shared/training/sheet'
+import type { TrainingSheet } from '#shared/training/sheet'
 
 /** Where a trainee stands on the sheet. */
 export interface Lesson {
-  sheet: Sheet
+  sheet: TrainingSheet
   /** The row that is shown. */
   at: number
   /** The sheet's `tries` when that row was chosen. Earlier tries were not meant for it. */
@@ -13,7 +13,7 @@ export interface Lesson {
 }
 
 /** After a new sheet: when the shown exercise was ticked off, the next open one is shown. */
-export function withSheet(before: Lesson | undefined, sheet: Sheet): Lesson {
+export function withSheet(before: Lesson | undefined, sheet: TrainingSheet): Lesson {
   const { rows, tries } = sheet
   if (before?.sheet.tries === tries) return before
   const justDone = before && rows.find((row, n) => row.isDone && !before.sheet.rows[n]?.isDone)?.exercise

@@ -1,7 +1,7 @@
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { signedOut } from '../../gallery/troubles'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'sign-in/full': { ...signedOut, shows: ({ signInText }) => signInText.tours.cashier.title },
   'sign-in/after-midnight': {
     ...signedOut,

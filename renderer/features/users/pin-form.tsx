@@ -14,7 +14,7 @@ import { useForm } from '../../ui/use-form'
 
 const text = settingsText.pin
 const emptyDraft = { present: '', pin: '', repeat: '' }
-type Draft = typeof emptyDraft
+type PinDraft = typeof emptyDraft
 
 const isPin = (typed: string) => pinRule.safeParse(typed).success
 
@@ -60,7 +60,7 @@ export function PinForm() {
   )
 }
 
-function problemsOf({ present, pin, repeat }: Draft): Partial<Draft> {
+function problemsOf({ present, pin, repeat }: PinDraft): Partial<PinDraft> {
   return {
     ...(present === '' && { present: ownPasswordText.missing }),
     ...(!isPin(pin) && { pin: pinText.wrong }),

@@ -1,10 +1,10 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { State } from '../../gallery/state'
+import type { GalleryState } from '../../gallery/state'
 import { exampleList } from './example-lists'
 
 const path = '/tonight/:seated/waiting'
 
-export const states: Record<string, State> = {
+export const states: Record<string, GalleryState> = {
   'waiting/full': {
     path,
     answers: { 'waiting.list': exampleList },

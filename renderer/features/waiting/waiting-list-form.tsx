@@ -22,7 +22,7 @@ import { named } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { type Problems, useChecked } from '../../ui/use-form'
+import { type FormProblems, useChecked } from '../../ui/use-form'
 import { useOwnKeys } from '../../ui/use-own-keys'
 
 const words = laterText.waitingText
@@ -38,9 +38,9 @@ const blank = {
   hasWheelchair: false,
   isHere: false,
 }
-type Draft = typeof blank
+type WaitingListDraft = typeof blank
 
-function draftOf(entry: WaitingListRow): Draft {
+function draftOf(entry: WaitingListRow): WaitingListDraft {
   const {
     name,
     phone = '',
@@ -64,7 +64,7 @@ function draftOf(entry: WaitingListRow): Draft {
 
 const filled = (typed: string) => typed.trim() || undefined
 
-function problemsOf(draft: Draft, entries: readonly WaitingListRow[], isKnown: boolean): Problems {
+function problemsOf(draft: WaitingListDraft, entries: readonly WaitingListRow[], isKnown: boolean): FormProblems {
   const [phone, email] = [filled(draft.phone), filled(draft.email)]
   const whoIs = (one: { name: string; phone?: string | undefined }) =>
     joined(one.name + nationalNumber(one.phone ?? ''))
@@ -96,7 +96,7 @@ export function WaitingListForm(props: {
 }) {
   const { eventId, list, areDoorsOpen, before, onEntered, onLeave } = props
   const [draft, setDraft] = useState(before ? draftOf(before) : { ...blank, isHere: areDoorsOpen })
-  const set = (part: Partial<Draft>) => setDraft(now => ({ ...now, ...part }))
+  const set = (part: Partial<WaitingListDraft>) => setDraft(now => ({ ...now, ...part }))
   const [picked, pick] = useState<BuyerName | undefined>(before)
   const known = picked?.name === draft.name.trim() ? picked : undefined
   const [ids] = useState(() => ({ customer: createTryIds(), entry: createTryIds() }))

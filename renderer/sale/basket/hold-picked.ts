@@ -1,5 +1,5 @@
 import type { TerminalClient } from '#shared/contract/index'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { mayStillOpen } from '../../transport/failures'
 import type { TillStore } from '../till-store'
 import type { AwaitedPicture } from './when-shown'
@@ -18,7 +18,7 @@ export async function holdPicked(
     whenHeld,
   }: { till: TillStore; selling: Pick<TerminalClient['selling'], 'hold'>; whenHeld: WhenHeld },
   ids: { basketId: string; orderId: string },
-  wanted: Wanted[],
+  wanted: PlaceSelection[],
 ): Promise<void> {
   const picture = whenHeld(ids.basketId, () => till.setState({ picks: [] }))
   try {

@@ -3,7 +3,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { partyOf } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Basket, Wanted } from '#shared/selling/contract'
+import type { Basket, PlaceSelection } from '#shared/selling/contract'
 import { mayStillOpen } from '../../transport/failures'
 import type { Elsewhere } from '../rules/elsewhere'
 import type { NearSeat } from '../rules/nearest-seats'
@@ -15,9 +15,9 @@ import {
   type SeatChoice,
   viewNotice,
 } from '../rules/notices'
-import { type Picked, wantedOf } from '../rules/picks'
+import { type PickedTickets, wantedOf } from '../rules/picks'
 import { type PlaceId, placeOf } from '../rules/places'
-import { type Asked, saleIds, stillAsked, type TillStore } from '../till-store'
+import { type PlaceRequest, saleIds, stillAsked, type TillStore } from '../till-store'
 import { refusedPresses } from './refused-presses'
 
 export interface PlacesOptions {
@@ -33,9 +33,9 @@ export interface PlacesOptions {
   /** The venue's time zone. */
   timeZone: () => string
   /** Whether so few places are left that the picks must be held at once. */
-  areFewLeft: (picks: readonly Picked[]) => boolean
+  areFewLeft: (picks: readonly PickedTickets[]) => boolean
   /** Alternatives when too few of the wanted places are left. `own`: the part that the basket already has. */
-  elsewhere: (wanted: readonly Wanted[], own: readonly PlaceId[]) => Promise<Elsewhere[]>
+  elsewhere: (wanted: readonly PlaceSelection[], own: readonly PlaceId[]) => Promise<Elsewhere[]>
 }
 
 /** Sends the messages about a basket one after another, in the order of the clicks. */
@@ -49,7 +49,7 @@ export function createMessages(options: PlacesOptions) {
   /** Queues `work` after earlier requests. A refusal becomes a notice about the tickets in `about`. */
   function inTurn(
     about: readonly TicketLine[],
-    asked: Omit<Asked, 'answered'>[],
+    asked: Omit<PlaceRequest, 'answered'>[],
     work: () => Promise<void>,
     otherwise: (
       failure: unknown,
@@ -86,7 +86,7 @@ export function createMessages(options: PlacesOptions) {
    * @param instead places that the same step releases, or takes again
    */
   function hold(
-    wanted: readonly Wanted[],
+    wanted: readonly PlaceSelection[],
     about: readonly TicketLine[] = [],
     instead?: readonly PlaceId[],
     onHeld: (basket: Basket) => unknown = shown,
@@ -186,7 +186,7 @@ export function createMessages(options: PlacesOptions) {
 }
 
 /** The requested seat, if the request is for exactly one specific seat. */
-function soleSeat([first, ...others]: readonly Wanted[]): SeatChoice | undefined {
+function soleSeat([first, ...others]: readonly PlaceSelection[]): SeatChoice | undefined {
   if (first?.pick !== 'slot' || others.length > 0) return undefined
   return { ...placeOf(first), ticketType: first.ticketType, priceType: first.priceType }
 }

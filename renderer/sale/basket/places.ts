@@ -1,11 +1,11 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Basket, Wanted } from '#shared/selling/contract'
+import type { Basket, PlaceSelection } from '#shared/selling/contract'
 import { placeLost } from '#shared/selling/rivals'
 import { isNumbered } from '../rules/bill'
 import type { SeatChoice } from '../rules/notices'
-import { type Picked, sameKind, wantedOf, withoutPick, withPick } from '../rules/picks'
+import { type PickedTickets, sameKind, wantedOf, withoutPick, withPick } from '../rules/picks'
 import { type PlaceId, placeOf } from '../rules/places'
 import { createMessages, type PlacesOptions } from './messages'
 
@@ -32,7 +32,7 @@ export function createPlaces(options: PlacesOptions) {
       if (!isOpen()) return settled()
       const taken: PlaceId[] = []
       const wanted = seats.map(
-        (seat): Wanted => ({
+        (seat): PlaceSelection => ({
           pick: 'slot',
           ...placeOf(seat),
           ticketType: seat.ticketType,
@@ -61,7 +61,7 @@ export function createPlaces(options: PlacesOptions) {
     },
 
     /** Holds `wanted` and releases `instead` in one step. The till stays busy until `onHeld` has finished. */
-    exchange(wanted: readonly Wanted[], instead: readonly PlaceId[], onHeld: (basket: Basket) => unknown) {
+    exchange(wanted: readonly PlaceSelection[], instead: readonly PlaceId[], onHeld: (basket: Basket) => unknown) {
       return isOpen() ? hold(wanted, [], instead, onHeld) : settled()
     },
 
@@ -75,7 +75,7 @@ export function createPlaces(options: PlacesOptions) {
     },
 
     /** Adds places of general admission: held when a basket is open, else only picked. */
-    add(more: Picked) {
+    add(more: PickedTickets) {
       if (!isOpen()) return settled()
       const { basketId, picks } = till.getState()
       const both = withPick(picks, more)
@@ -96,7 +96,7 @@ export function createPlaces(options: PlacesOptions) {
     },
 
     /** Takes `count` tickets of a kind away, the last ones added first. */
-    takeAway(kind: Pick<Picked, 'eventId' | 'ticketType' | 'priceType'>, count = 1) {
+    takeAway(kind: Pick<PickedTickets, 'eventId' | 'ticketType' | 'priceType'>, count = 1) {
       if (!isOpen()) return settled()
       const { picks } = till.getState()
       if (picks.some(pick => sameKind(pick, kind))) {
@@ -143,14 +143,14 @@ export function createPlaces(options: PlacesOptions) {
   }
 }
 
-function wantedAgain(again: readonly TicketLine[]): Wanted[] {
+function wantedAgain(again: readonly TicketLine[]): PlaceSelection[] {
   const seats = again.filter(isNumbered).map(line => ({
     pick: 'slot' as const,
     ...placeOf(line),
     ticketType: line.ticketType,
     priceType: line.priceType,
   }))
-  const counts = new Map<string, Wanted & { pick: 'any' }>()
+  const counts = new Map<string, PlaceSelection & { pick: 'any' }>()
   for (const { eventId, ticketType, priceType } of again.filter(line => !isNumbered(line))) {
     const name = JSON.stringify([eventId, ticketType, priceType])
     const count = (counts.get(name)?.count ?? 0) + 1

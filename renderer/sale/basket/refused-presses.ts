@@ -1,4 +1,4 @@
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { requestOf } from '../rules/requests'
 
 /** A key that comes sooner after a refusal was pressed before the cashier had read it. */
@@ -10,8 +10,8 @@ const readsWithinMs = 1200
  * @returns a function to call with each refused request, the basket's tickets that it included, and when it was made
  */
 export function refusedPresses(now = () => performance.now()) {
-  let last = { more: [] as Extract<Wanted, { pick: 'any' }>[], atMs: 0 }
-  return (wanted: readonly Wanted[], heldTickets: readonly { priceType: string }[], askedAtMs: number): Wanted[] => {
+  let last = { more: [] as Extract<PlaceSelection, { pick: 'any' }>[], atMs: 0 }
+  return (wanted: readonly PlaceSelection[], heldTickets: readonly { priceType: string }[], askedAtMs: number): PlaceSelection[] => {
     const request = requestOf(wanted)
     if (!request) return [...wanted]
     const { eventId, ticketType } = request

@@ -3,7 +3,7 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import type { Basket } from '#shared/selling/contract'
 import { type BasketsState, useBaskets } from '../../stores/baskets'
 
-type Baskets = BasketsState['byId']
+type BasketsById = BasketsState['byId']
 
 /** An awaited update from the baskets' feed. */
 export interface AwaitedPicture {
@@ -20,7 +20,7 @@ const lateMs = 1_000
  * Calls `act` once: as soon as the feed's baskets satisfy `isShown`, or on timeout. The screen thus switches from the
  * page's own state to the feed's in one step, and never shows both or neither.
  */
-export function whenShown(isShown: (baskets: Baskets) => boolean, act: () => void): AwaitedPicture {
+export function whenShown(isShown: (baskets: BasketsById) => boolean, act: () => void): AwaitedPicture {
   let timer: ReturnType<typeof setTimeout> | undefined
   let isOver = false
   let settle = () => {}

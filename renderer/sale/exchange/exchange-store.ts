@@ -13,7 +13,7 @@ const epochMs = z.number()
 
 /** How an exchange's difference is settled: the payments, or the refund method. By default money goes back the way it came. */
 const settlement = z.object({ payments: z.array(tender), to: refundMethod.optional() })
-export type Settlement = z.infer<typeof settlement>
+export type ExchangeSettlement = z.infer<typeof settlement>
 
 /**
  * The state of an exchange. `waiting`: the counter is still serving the previous customer. `card`: the device is
@@ -25,7 +25,7 @@ const stands = z.discriminatedUnion('is', [
   z.object({ is: z.literal('card'), settlement, charged: z.boolean() }),
   z.object({ is: z.literal('sending'), settlement, sentAt: epochMs }),
 ])
-export type ExchangeStands = z.infer<typeof stands>
+export type ExchangeStatus = z.infer<typeof stands>
 
 const inHand = z.object({ amountMinor, currency })
 
@@ -48,7 +48,7 @@ const kept = z.object({
 })
 
 /** The exchange at this page's counter, with the live state of its order. */
-export interface Exchange extends z.infer<typeof kept> {
+export interface ExchangeInProgress extends z.infer<typeof kept> {
   /** Undefined after a reload, until it is read. Its payments are those that money goes back to. */
   order: Order | undefined
 }
@@ -82,7 +82,7 @@ const stopped = kept
 export type Stopped = z.infer<typeof stopped>
 
 export interface ExchangeState {
-  exchange: Exchange | undefined
+  exchange: ExchangeInProgress | undefined
   /** The last exchange, until the next sale. */
   done: Exchanged | undefined
   /** Stays until it is dismissed, or until the next sale. */
@@ -114,18 +114,18 @@ export function createExchangeStore(memory: TillMemory) {
 }
 
 /** The exchange that the counter is working on; undefined while it waits for the previous customer. */
-export function exchangeInForce({ exchange }: ExchangeState): Exchange | undefined {
+export function exchangeInForce({ exchange }: ExchangeState): ExchangeInProgress | undefined {
   return exchange?.stands.is === 'waiting' ? undefined : exchange
 }
 
 /** Whether the exchange can be left or replaced: none of its payments is in progress. */
-export function mayLeave({ stands: { is } }: Exchange): boolean {
+export function mayLeave({ stands: { is } }: ExchangeInProgress): boolean {
   return is === 'waiting' || is === 'choosing'
 }
 
 /** The state after an exchange that was not made. A cashier who left it herself is only told of cash to give back. */
 export function stop(
-  { orderId, number, inHand }: Exchange,
+  { orderId, number, inHand }: ExchangeInProgress,
   why: Stopped['why'],
 ): Pick<ExchangeState, 'exchange' | 'stopped'> {
   return {
@@ -135,7 +135,7 @@ export function stop(
 }
 
 /** The tickets that come back, as the order has them. */
-export function givenLines({ order, places }: Pick<Exchange, 'order' | 'places'>): TicketLine[] {
+export function givenLines({ order, places }: Pick<ExchangeInProgress, 'order' | 'places'>): TicketLine[] {
   return order ? keptLines(order).filter(line => places.some(place => isSamePlace(place, line))) : []
 }
 

@@ -7,10 +7,10 @@ import { Disconnected } from '../../transport/failures'
 import type { ApprovalRequest } from '../prompts'
 import type { Notice } from '../rules/notices'
 import { createTillStore } from '../till-store'
-import type { Exchange, ExchangeState } from './exchange-store'
+import type { ExchangeInProgress, ExchangeState } from './exchange-store'
 import { createExchanging } from './exchanging'
 
-const begun: Exchange = {
+const begun: ExchangeInProgress = {
   orderId: 'order-1',
   number: 'T01-000001',
   operationId: 'step-1',
@@ -35,10 +35,10 @@ const cash = {
 }
 const card = { payments: [{ method: 'card' as const, amountMinor: 8_00 }], to: { method: 'cash' as const } }
 
-type Answer = Order | Error
-type Settled = { outcome: 'done'; order: Order } | { outcome: 'not-done' } | Error
+type ExchangeResponse = Order | Error
+type SettleResponse = { outcome: 'done'; order: Order } | { outcome: 'not-done' } | Error
 
-function counter(answers: Answer[], settled: Settled[] = [], stands: Exchange['stands'] = begun.stands) {
+function counter(answers: ExchangeResponse[], settled: SettleResponse[] = [], stands: ExchangeInProgress['stands'] = begun.stands) {
   const till = createTillStore(memoryStorage())
   const basket = { basketId: 'basket-1', lines: [] as never[], deadlineAt: Number.MAX_SAFE_INTEGER }
   till.setState({ basketId: 'basket-1', orderId: 'next' })

@@ -4,7 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Order, StepId, TicketLine } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
-import type { OpenBasket } from '../../stores/baskets'
+import type { DisplayedBasket } from '../../stores/baskets'
 import { askForShift } from '../../stores/drawers'
 import { tillText } from '../../ui/text'
 import { lacksShift, type StepEnd } from '../outcomes'
@@ -13,11 +13,11 @@ import { handedBack, openSale } from '../payment/sale'
 import type { ApprovalRequest } from '../prompts'
 import { noticeOf } from '../rules/notices'
 import { placeOf } from '../rules/places'
-import { type Exchange, type Exchanged, mayLeave, type Settlement, stop } from './exchange-store'
+import { type ExchangeInProgress, type Exchanged, mayLeave, type ExchangeSettlement, stop } from './exchange-store'
 import { type ExchangingOptions, exchangeMoves } from './moves'
 
 /** The settlement's card amount, in minor units; 0 without a card. */
-const cardMinorOf = ({ payments }: Settlement) =>
+const cardMinorOf = ({ payments }: ExchangeSettlement) =>
   payments.reduce((sum, { method, amountMinor }) => (method === 'card' ? sum + amountMinor : sum), 0)
 
 /** A basket with less time left than this is extended before a card is charged. */
@@ -31,7 +31,7 @@ export function createExchanging(options: ExchangingOptions) {
   const { till, exchanges, orders, basket, extend, notify, askApproval, now, outcomes } = options
   const { current, stand, takeTill, backToChoosing, held, givesAway } = exchangeMoves(options)
 
-  const askForApproval = (orderId: string, { to }: Settlement, go: ApprovalRequest['go']) =>
+  const askForApproval = (orderId: string, { to }: ExchangeSettlement, go: ApprovalRequest['go']) =>
     askApproval({
       step: current()?.isReserved ? 'reservation-changed' : 'exchange',
       about: orderId,
@@ -39,7 +39,7 @@ export function createExchanging(options: ExchangingOptions) {
       go,
     })
 
-  async function send(settlement: Settlement, approval?: string) {
+  async function send(settlement: ExchangeSettlement, approval?: string) {
     const exchange = current()
     if (!exchange) return
     const { orderId, operationId, places, isReserved } = exchange
@@ -56,7 +56,7 @@ export function createExchanging(options: ExchangingOptions) {
     ended(end, lines, approval)
   }
 
-  function ended(end: StepEnd, lines: OpenBasket['lines'], approval?: string) {
+  function ended(end: StepEnd, lines: DisplayedBasket['lines'], approval?: string) {
     const exchange = current()
     if (!exchange || !('settlement' in exchange.stands)) return
     const { stands } = exchange
@@ -128,7 +128,7 @@ export function createExchanging(options: ExchangingOptions) {
    * Makes the exchange with the given payments or refund method. A card is charged first.
    * @param approval a supervisor's approval, if the exchange gives something away
    */
-  async function settle(settlement: Settlement, approval?: string): Promise<void> {
+  async function settle(settlement: ExchangeSettlement, approval?: string): Promise<void> {
     if (!takeTill()) return
     const amountMinor = cardMinorOf(settlement)
     if (amountMinor === 0) return send(settlement, approval)
@@ -196,7 +196,7 @@ export function createExchanging(options: ExchangingOptions) {
       })
       return true
     },
-    settle: (settlement: Settlement) => settle(settlement),
+    settle: (settlement: ExchangeSettlement) => settle(settlement),
     charged: (printed?: Slip) => charged(printed),
     /** Records that the card was not charged, or that the charge was reversed. */
     async notCharged() {
@@ -243,7 +243,7 @@ export type Exchanging = ReturnType<typeof createExchanging>
 
 /** Reads a completed exchange's change or refund from its order. */
 function exchangedOf(
-  { operationId, orderId, number }: Exchange,
+  { operationId, orderId, number }: ExchangeInProgress,
   { order, wasLost }: StepEnd & { how: 'done' },
 ): Exchanged {
   const made = order.exchanges?.find(one => one.operationId === operationId)
@@ -268,7 +268,7 @@ function exchangedOf(
 }
 
 /** The cashier may hold cash for it. Beside a charged card, that cash waits for the next try. */
-function notMade({ currency }: Exchange, settlement: Settlement = { payments: [] }) {
+function notMade({ currency }: ExchangeInProgress, settlement: ExchangeSettlement = { payments: [] }) {
   const { what, next } = tillText.exchange.notMade
   const cashMinor = sum(
     settlement.payments.map(payment => (payment.method === 'cash' ? (payment.tenderedMinor ?? payment.amountMinor) : 0)),

@@ -1,7 +1,7 @@
 import type { TerminalClient } from '#shared/contract/index'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type Given, givenBetween } from '#shared/users/approvals'
-import type { OpenBasket } from '../../stores/baskets'
+import { type ApprovalFacts, givenBetween } from '#shared/users/approvals'
+import type { DisplayedBasket } from '../../stores/baskets'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'
 import { openSale } from '../payment/sale'
@@ -9,7 +9,7 @@ import type { ApprovalRequest } from '../prompts'
 import type { Notice } from '../rules/notices'
 import { wantedOf } from '../rules/picks'
 import { saleIds, type TillStore } from '../till-store'
-import type { Exchange, ExchangeStands, ExchangeState } from './exchange-store'
+import type { ExchangeInProgress, ExchangeStatus, ExchangeState } from './exchange-store'
 
 interface Exchanges {
   getState(): ExchangeState
@@ -22,13 +22,13 @@ export interface ExchangingOptions {
   orders: Pick<TerminalClient['orders'], 'askCard' | 'changeReservation' | 'exchange' | 'settlePayment'>
   selling: Pick<TerminalClient['selling'], 'hold'>
   /** This page's basket, from the terminal's feed. */
-  basket: () => OpenBasket | undefined
+  basket: () => DisplayedBasket | undefined
   whenHeld: WhenHeld
   /** Restarts the basket's hold time. Called when little is left, since a card payment takes a while. */
   extend: () => Promise<unknown>
   notify: (notice: Notice | undefined) => void
   /** Whether the user needs a supervisor's approval for an exchange that gives this away. */
-  needsApproval: (given: Given) => boolean
+  needsApproval: (given: ApprovalFacts) => boolean
   askApproval: (asked: ApprovalRequest) => void
   /** Epoch milliseconds. */
   now: () => number
@@ -46,7 +46,7 @@ export function exchangeMoves({
   needsApproval,
 }: ExchangingOptions) {
   const current = () => exchanges.getState().exchange
-  const stand = (stands: ExchangeStands, more: Partial<Exchange> = {}) => {
+  const stand = (stands: ExchangeStatus, more: Partial<ExchangeInProgress> = {}) => {
     const exchange = current()
     if (exchange) exchanges.setState({ exchange: { ...exchange, ...more, stands } })
   }
@@ -60,7 +60,7 @@ export function exchangeMoves({
     return true
   }
 
-  function backToChoosing(more: Partial<Exchange> = {}) {
+  function backToChoosing(more: Partial<ExchangeInProgress> = {}) {
     stand({ is: 'choosing' }, more)
     const { basketId } = till.getState()
     // Forget the basket if it expired meanwhile.

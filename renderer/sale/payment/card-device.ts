@@ -1,7 +1,7 @@
 import type { CardDeviceKind } from '#shared/cards/card-device'
 
 /** A device's result for a charge. `nothing`: it did not answer, so the card may or may not be charged. */
-export type DeviceWord =
+export type DeviceResult =
   | { says: 'charged'; reference?: string; cardLastFour?: string }
   | { says: 'declined' }
   | { says: 'nothing' }
@@ -21,14 +21,14 @@ export interface CardDevice {
   /** The kind of device used for the latest charge. */
   readonly kind: CardDeviceKind
   /** Asks the device to charge the card. Repeating a `paymentId` retries the same payment. */
-  charge(card: AskedCard, signal: AbortSignal): Promise<DeviceWord>
+  charge(card: AskedCard, signal: AbortSignal): Promise<DeviceResult>
   /** Asks what became of an earlier charge. @returns undefined if only a person can tell */
-  findOut(card: AskedCard, signal: AbortSignal): Promise<DeviceWord> | undefined
+  findOut(card: AskedCard, signal: AbortSignal): Promise<DeviceResult> | undefined
 }
 
 /** Where a person enters the result, `answer` resolves the pending charge. */
 export interface AnsweredDevice extends CardDevice {
-  answer(word: DeviceWord): void
+  answer(word: DeviceResult): void
 }
 
 /** How long the simulated device is waited for. */
@@ -44,7 +44,7 @@ export function createCardDevice(
   kindNow: () => CardDeviceKind,
   driven: Omit<CardDevice, 'kind'>,
 ): AnsweredDevice {
-  let answerNow = (_: DeviceWord) => {}
+  let answerNow = (_: DeviceResult) => {}
   let kind = kindNow()
   /** A payment is finished on the device it began on, whatever a manager sets meanwhile. */
   const begin = () => {
@@ -52,7 +52,7 @@ export function createCardDevice(
     return kind
   }
   const answered = (signal: AbortSignal) =>
-    new Promise<DeviceWord>(resolve => {
+    new Promise<DeviceResult>(resolve => {
       answerNow = resolve
       signal.addEventListener('abort', () => resolve({ says: 'nothing' }), { once: true })
       if (kind === 'simulated') setTimeout(() => resolve({ says: 'nothing' }), patienceMs)

@@ -3,7 +3,7 @@ import type { CardOutcome, NotDone } from '#shared/cards/card-terminal'
 import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
 import { Disconnected } from '../../transport/failures'
-import type { AskedCard, DeviceWord } from './card-device'
+import type { AskedCard, DeviceResult } from './card-device'
 
 const retryMs = 1_000
 
@@ -32,7 +32,7 @@ export function createDrivenDevice(
     return said(paymentId, { is: 'unknown' })
   }
 
-  function said(paymentId: string, outcome: CardOutcome): DeviceWord {
+  function said(paymentId: string, outcome: CardOutcome): DeviceResult {
     if (outcome.is === 'unknown') return { says: 'nothing' }
     if (outcome.is === 'not-done') {
       useRefused.setState({ paymentId, outcome })

@@ -79,4 +79,4 @@ export const lastWord = z.object({
   operationId: id,
   says: z.enum(['charged', 'not-charged', 'refund-due', 'instead']),
 })
-export type LastWord = z.infer<typeof lastWord>
+export type DeviceResolution = z.infer<typeof lastWord>

@@ -24,7 +24,7 @@ function orderThat(status: Order['status'], payment: Order['payments'][number]['
   return { ...order, status, lines: [heldSeat(9)], payments }
 }
 
-type Said = { says: string; input: Record<string, unknown> }
+type RecordedDeviceCall = { says: string; input: Record<string, unknown> }
 
 /** @param cardTerminal the procedures of a driven terminal; without them, the cashier enters each result */
 function start(
@@ -32,7 +32,7 @@ function start(
   cardTerminal?: Record<'charge' | 'outcome', () => Promise<CardOutcome>>,
 ) {
   const till = createTillStore(memory)
-  const said: Said[] = []
+  const said: RecordedDeviceCall[] = []
   const notices: (Notice | undefined)[] = []
   /** The terminal's answers to the next steps, and to queries for a step's outcome. */
   const answers: { step: (() => Order)[]; settle: (() => unknown)[]; get?: Order } = { step: [], settle: [] }

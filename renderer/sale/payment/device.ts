@@ -11,9 +11,9 @@ import { lacksShift, type Outcomes, type StepEnd } from '../outcomes'
 import type { Notice } from '../rules/notices'
 import { withHoldAgain } from '../rules/notices'
 import type { TillStore } from '../till-store'
-import type { CardDevice, DeviceWord } from './card-device'
-import { type DevicePayment, devicePaymentOf, type LastWord } from './device-payment'
-import { advance, changeMinorOf, type DeviceStands, lastSaleOf, type SaleEvent } from './sale'
+import type { CardDevice, DeviceResult } from './card-device'
+import { type DevicePayment, devicePaymentOf, type DeviceResolution } from './device-payment'
+import { advance, changeMinorOf, type DeviceStatus, lastSaleOf, type SaleEvent } from './sale'
 
 /** What the device prints about a charge. */
 export interface Slip {
@@ -50,7 +50,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     const coming = device()[how](payment, own.signal)
     if (!coming) return
     happened({ on: 'device-said', is: 'asking' })
-    const word = await coming.catch((): DeviceWord => ({ says: 'nothing' }))
+    const word = await coming.catch((): DeviceResult => ({ says: 'nothing' }))
     const { sale } = till.getState()
     // Somebody has decided meanwhile, or the till has moved on to another payment.
     if (own.signal.aborted || sale.step !== 'device' || sale.payment.paymentId !== paymentId) return
@@ -59,14 +59,14 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
   }
 
   /** Records the final result, which comes from the device or from the cashier. */
-  async function say(says: Exclude<LastWord['says'], 'instead'>, slip: Slip = {}) {
+  async function say(says: Exclude<DeviceResolution['says'], 'instead'>, slip: Slip = {}) {
     const { reference, cardLastFour } = slip
     const printed = { ...(reference && { reference }), ...(cardLastFour && { cardLastFour }) }
     await settle(says, step => orders.settlePayment({ ...step, by: 'device', outcome: says, ...printed }))
   }
 
   async function settle(
-    says: LastWord['says'],
+    says: DeviceResolution['says'],
     send: (step: StepId & { paymentId: string }) => Promise<Order>,
   ): Promise<void> {
     const { sale } = till.getState()
@@ -84,10 +84,10 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     if (await askForShift()) await settle(says, send)
   }
 
-  const notTaken = (was: DeviceStands) =>
+  const notTaken = (was: DeviceStatus) =>
     happened({ on: 'word-not-taken', is: was === 'asking' ? 'unanswered' : was })
 
-  async function ended(payment: DevicePayment, was: DeviceStands, end: StepEnd) {
+  async function ended(payment: DevicePayment, was: DeviceStatus, end: StepEnd) {
     if (end.how === 'done') return told(payment, end.order)
     // Somebody else recorded a result first, so follow the order's state.
     if (isRefusal(end.refused, 'ORDER_IS')) {

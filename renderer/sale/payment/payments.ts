@@ -17,7 +17,7 @@ import { repriced, wantedOf } from '../rules/picks'
 import { placeOf } from '../rules/places'
 import { nextCustomer, saleIds, type TillStore } from '../till-store'
 import { type DevicePayment, devicePaymentOf } from './device-payment'
-import { type Attempt, advance, lastSaleOf, type SaleEvent } from './sale'
+import { type PaymentAttempt, advance, lastSaleOf, type SaleEvent } from './sale'
 
 type Tender = Parameters<TerminalClient['selling']['commit']>[0]['payments'][number]
 type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
@@ -26,7 +26,7 @@ type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
  * How the basket is to be paid. Cash and gift cards sell at once. With a card, the order is stored first and then waits
  * for the device. A reservation or an invoice keeps the places without payment.
  */
-export type Ask =
+export type CheckoutRequest =
   | { way: 'cash' | 'card' | 'split' | 'gift'; tenders: readonly Tender[] }
   | { way: 'reserve'; until: string; customerName?: string | undefined; customerPhone?: string | undefined }
   | { way: 'invoice'; to: InvoiceTo; dueAt: string }
@@ -88,7 +88,7 @@ export function createPayments(options: PaymentsOptions) {
    * Sells, reserves or invoices the basket, and reports the outcome.
    * @param approval a supervisor's approval, if tickets are given away
    */
-  async function take(ask: Ask, agreedMinor?: number, approval?: string) {
+  async function take(ask: CheckoutRequest, agreedMinor?: number, approval?: string) {
     const { sale, underWay } = till.getState()
     const attempt = attemptNow(ask, agreedMinor)
     if (!attempt || underWay > 0 || sale.step !== 'open' || asksPaperFirst()) return
@@ -125,7 +125,7 @@ export function createPayments(options: PaymentsOptions) {
     return itemCount === 0 ? undefined : totalMinor
   }
 
-  function attemptNow(ask: Ask, agreedMinor: number | undefined): Attempt | undefined {
+  function attemptNow(ask: CheckoutRequest, agreedMinor: number | undefined): PaymentAttempt | undefined {
     const { orderId = newId() } = till.getState()
     const held = basket()
     const whole = bill()
@@ -147,8 +147,8 @@ export function createPayments(options: PaymentsOptions) {
   }
 
   async function send(
-    ask: Ask,
-    { orderId, basketId, totalMinor, currency, ticketCount }: Attempt,
+    ask: CheckoutRequest,
+    { orderId, basketId, totalMinor, currency, ticketCount }: PaymentAttempt,
     approval: string | undefined,
   ): Promise<SaleReceipt> {
     const isCard = 'tenders' in ask && ask.tenders.some(({ method }) => method === 'card')
@@ -226,7 +226,7 @@ export function createPayments(options: PaymentsOptions) {
   }
 
   /** Waits for a sale's outcome and shows it. A refusal is left to the caller. */
-  async function follow({ orderId }: Attempt, send?: () => ReturnType<typeof selling.settle>) {
+  async function follow({ orderId }: PaymentAttempt, send?: () => ReturnType<typeof selling.settle>) {
     const onLost = () => happened({ on: 'answer-lost' })
     const end = await outcomes.of({ id: orderId, send, ask: () => selling.settle({ orderId }), onLost })
     if ('refused' in end) return end

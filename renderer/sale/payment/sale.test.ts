@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { heldSeat } from '../../testing/tickets'
-import { type Attempt, advance, lastSaleOf, openSale } from './sale'
+import { type PaymentAttempt, advance, lastSaleOf, openSale } from './sale'
 
-const attempt: Attempt = {
+const attempt: PaymentAttempt = {
   orderId: 'order',
   way: 'cash',
   totalMinor: 5_900,

@@ -14,11 +14,11 @@ import { timeZoneNow } from '../../stores/terminal'
 import { performanceName } from '../../ui/dates'
 import { billOfOrder, labelOf } from '../rules/bill'
 import { placeId } from '../rules/places'
-import type { DevicePayment, LastWord } from './device-payment'
+import type { DevicePayment, DeviceResolution } from './device-payment'
 
 /** How a customer pays, or keeps places without paying yet. */
 export const way = z.enum(['cash', 'card', 'split', 'gift', 'reserve', 'invoice'])
-export type Way = z.infer<typeof way>
+export type CheckoutMethod = z.infer<typeof way>
 
 /**
  * One attempt to pay for an order, with all data needed to report its outcome, even after a reload. It has no
@@ -39,45 +39,45 @@ export const attempt = z.object({
   /** Epoch milliseconds. */
   sentAt: z.number(),
 })
-export type Attempt = z.infer<typeof attempt>
+export type PaymentAttempt = z.infer<typeof attempt>
 
 /**
  * The till's payment state. `paying`, `checking`: the outcome is not known yet. `not-sold`: certain, and lasts until
  * the cashier has returned the money. `device`: the order waits for the card device's result. `settling`: that result
  * is being written to the order.
  */
-export type Sale =
+export type CurrentSale =
   | { step: 'open' }
-  | { step: 'paying'; attempt: Attempt }
-  | { step: 'checking'; attempt: Attempt }
-  | { step: 'not-sold'; attempt: Attempt }
+  | { step: 'paying'; attempt: PaymentAttempt }
+  | { step: 'checking'; attempt: PaymentAttempt }
+  | { step: 'not-sold'; attempt: PaymentAttempt }
   /** An exchange is being paid, sent or checked. The till does nothing else meanwhile. */
   | { step: 'exchanging' }
-  | { step: 'device'; payment: DevicePayment; is: DeviceStands }
-  | { step: 'settling'; payment: DevicePayment; word: LastWord }
+  | { step: 'device'; payment: DevicePayment; is: DeviceStatus }
+  | { step: 'settling'; payment: DevicePayment; word: DeviceResolution }
 
 /** `unanswered`: the result is unknown, so the cashier must read it off the device and enter it. */
-export type DeviceStands = 'asking' | 'declined' | 'unanswered'
+export type DeviceStatus = 'asking' | 'declined' | 'unanswered'
 
 export type SaleEvent =
-  | { on: 'pay'; attempt: Attempt }
+  | { on: 'pay'; attempt: PaymentAttempt }
   | { on: 'sold' }
   | { on: 'refused' }
   | { on: 'answer-lost' }
   | { on: 'surely-not-sold' }
   | { on: 'money-returned' }
-  | { on: 'at-device'; payment: DevicePayment; is: DeviceStands }
-  | { on: 'device-said'; is: DeviceStands }
-  | { on: 'word'; word: LastWord }
-  | { on: 'word-not-taken'; is: DeviceStands }
+  | { on: 'at-device'; payment: DevicePayment; is: DeviceStatus }
+  | { on: 'device-said'; is: DeviceStatus }
+  | { on: 'word'; word: DeviceResolution }
+  | { on: 'word-not-taken'; is: DeviceStatus }
   | { on: 'settled' }
-  | { on: 'next-card'; payment: DevicePayment; is: DeviceStands }
+  | { on: 'next-card'; payment: DevicePayment; is: DeviceStatus }
   | { on: 'asked-later' }
 
-export const openSale: Sale = { step: 'open' }
+export const openSale: CurrentSale = { step: 'open' }
 
 /** The next state. Returns the same object if the event does not apply, such as a second click on Pay. */
-export function advance(sale: Sale, event: SaleEvent): Sale {
+export function advance(sale: CurrentSale, event: SaleEvent): CurrentSale {
   switch (event.on) {
     case 'pay':
       return sale.step === 'open' ? { step: 'paying', attempt: event.attempt } : sale
@@ -114,11 +114,11 @@ export function advance(sale: Sale, event: SaleEvent): Sale {
 
 /** Money that goes back, and how. */
 export const moneyBack = z.object({ method: paymentMethod, amountMinor })
-export type MoneyBack = z.infer<typeof moneyBack>
+export type PendingRefund = z.infer<typeof moneyBack>
 
 /** What the cashier hands back for these parts: all cash in one sum, and each card or voucher by itself. */
-export function handedBack(parts: readonly (Payment | Refund)[]): MoneyBack[] {
-  const back: MoneyBack[] = []
+export function handedBack(parts: readonly (Payment | Refund)[]): PendingRefund[] {
+  const back: PendingRefund[] = []
   for (const part of parts) {
     const cash = part.method === 'cash' && back.find(({ method }) => method === 'cash')
     if (cash) cash.amountMinor += movedMinor(part)

@@ -3,7 +3,7 @@ import type { EventStatus } from '#shared/events/event'
 /** The availability of an event or a ticket type. */
 export type AvailabilityStatus = 'plenty' | 'low' | 'sold-out' | 'closed' | 'cancelled'
 
-interface Places {
+interface PlaceAvailability {
   capacity: number
   left: number
 }
@@ -15,7 +15,7 @@ const lowCount = 12
 export function placesAvailability({
   capacity,
   left,
-}: Places): Exclude<AvailabilityStatus, 'closed' | 'cancelled'> {
+}: PlaceAvailability): Exclude<AvailabilityStatus, 'closed' | 'cancelled'> {
   if (left <= 0) return 'sold-out'
   return left <= lowCount || left <= capacity * lowShare ? 'low' : 'plenty'
 }
@@ -24,17 +24,17 @@ export function placesAvailability({
  * Whether few places remain after taking `count`. The till then holds them at once, since another till could promise
  * them too. The threshold is the one at which the screen turns amber.
  */
-export function areFewLeft({ capacity, left }: Places, count: number): boolean {
+export function areFewLeft({ capacity, left }: PlaceAvailability, count: number): boolean {
   return placesAvailability({ capacity, left: left - count }) !== 'plenty'
 }
 
 /** `placesStanding`, unless the event is not on sale at all. */
-export function eventAvailability(event: Places & { status: EventStatus }): AvailabilityStatus {
+export function eventAvailability(event: PlaceAvailability & { status: EventStatus }): AvailabilityStatus {
   if (event.status === 'cancelled') return 'cancelled'
   return event.status === 'on-sale' ? placesAvailability(event) : 'closed'
 }
 
 /** The part of the venue that is gone, from 0 to 1. */
-export function fullness({ capacity, left }: Places): number {
+export function fullness({ capacity, left }: PlaceAvailability): number {
   return capacity > 0 ? Math.min(1, Math.max(0, 1 - left / capacity)) : 1
 }

@@ -8,8 +8,8 @@ import { taxesIn } from '#shared/orders/taxes'
 import { seasonTicketsIn } from '#shared/seasons/card'
 import { type Charges, charged, ticketCharges } from '#shared/selling/charges'
 import { basketText, named, placeText, tillText } from '../../ui/text'
-import { goodsInWords, type Piece } from './goods'
-import { type Picked, sameKind, ticketsOf } from './picks'
+import { goodsInWords, type GoodsItem } from './goods'
+import { type PickedTickets, sameKind, ticketsOf } from './picks'
 
 /**
  * A line of the basket panel: one numbered seat, or `count` places of general admission. `held` lists those places, and
@@ -19,7 +19,7 @@ export type BillLine =
   | { kind: 'seat'; seat: TicketLine }
   | { kind: 'places'; of: BillLineKind; count: number; held: readonly TicketLine[] }
 
-type BillLineKind = Omit<Picked, 'currency' | 'count'>
+type BillLineKind = Omit<PickedTickets, 'currency' | 'count'>
 
 /** Everything of one event, in the order it was added. */
 export interface BillGroup {
@@ -32,7 +32,7 @@ export interface BillGroup {
 /** One customer's tickets, both held and picked, with their totals. */
 export interface Bill {
   groups: BillGroup[]
-  goods: readonly Piece[]
+  goods: readonly GoodsItem[]
   ticketCount: number
   /** Tickets and goods. */
   itemCount: number
@@ -76,14 +76,14 @@ export function seatNumber(line: TicketLine): string {
 export interface Pricing {
   charges: Charges
   discounts: Order['discounts']
-  goods?: readonly Piece[]
+  goods?: readonly GoodsItem[]
 }
 
 const plainPrices: Pricing = { charges: {}, discounts: [] }
 
 export function billOf(
-  basket: Held | undefined,
-  picked: readonly Picked[],
+  basket: HeldLines | undefined,
+  picked: readonly PickedTickets[],
   { charges, discounts, goods = [] }: Pricing = plainPrices,
 ): Bill {
   const picks = picked.map(pick => ({ ...pick, ...ticketCharges(pick, charges) }))
@@ -115,7 +115,7 @@ export function ticketsIn(line: BillLine): readonly (TicketLine | BillLineKind)[
   return line.held.length > 0 ? line.held : ticketsOf({ ...line.of, count: line.count, currency: '' })
 }
 
-type Held = { lines: readonly TicketLine[]; currency: string }
+type HeldLines = { lines: readonly TicketLine[]; currency: string }
 
 function groupOf(groups: BillGroup[], of: { eventId: string; eventName: string; eventStart: string }) {
   const known = groups.find(({ eventId }) => eventId === of.eventId)
@@ -202,7 +202,7 @@ export function numbersInWords(numbers: readonly string[]): string {
   return inOrder && numbers.length > 1 ? `${first}–${values.at(-1)}` : numbers.join(', ')
 }
 
-interface Counted {
+interface CountedTicket {
   eventId: string
   ticketType: string
   priceType: string
@@ -210,9 +210,9 @@ interface Counted {
 
 /** Counts the basket's tickets that match `belongs`, by price type. */
 export function countByPriceType(
-  lines: readonly Counted[],
-  picks: readonly (Counted & { count: number })[],
-  belongs: (ticket: Counted) => boolean,
+  lines: readonly CountedTicket[],
+  picks: readonly (CountedTicket & { count: number })[],
+  belongs: (ticket: CountedTicket) => boolean,
 ): Map<string, number> {
   const counts = new Map<string, number>()
   for (const ticket of [...lines.map(line => ({ ...line, count: 1 })), ...picks])

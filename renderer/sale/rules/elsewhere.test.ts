@@ -5,13 +5,13 @@ import type { Seat } from '#shared/halls/venue'
 import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { elsewhere } from './elsewhere'
-import type { Offer } from './offers'
+import type { TicketOffer } from './offers'
 import { requestOf } from './requests'
 
 const event = { eventId: 'event' } as Event
 const adult = { priceType: 'adult', name: 'Adult', priceMinor: 10_00 }
 const child = { priceType: 'child', name: 'Child', priceMinor: 5_00 }
-const offerOf = (type: string, more: Partial<TicketType> = {}): Offer => ({
+const offerOf = (type: string, more: Partial<TicketType> = {}): TicketOffer => ({
   whyNot: undefined,
   type: {
     eventId: 'event',
@@ -46,7 +46,7 @@ const floor: Inventory['areas'][number] = {
   holders: {},
 }
 
-function choiceOf(areas: Inventory['areas'], offers: Offer[]) {
+function choiceOf(areas: Inventory['areas'], offers: TicketOffer[]) {
   const inventory: Inventory = { event, areas, stages: [], ticketTypes: offers.map(({ type }) => type) }
   return { inventory: { ...inventory, plan: planOfInventory(inventory) }, offers }
 }

@@ -2,7 +2,7 @@ import type { TicketType } from '#shared/events/event'
 import { bestGroups, leftOf } from '#shared/selling/best-available'
 import type { PlannedInventory } from '../../stores/inventory'
 import { named } from '../../ui/text'
-import { type Offer, placesOf } from './offers'
+import { type TicketOffer, placesOf } from './offers'
 import type { PlaceId } from './places'
 import type { TicketRequest } from './requests'
 import { seatedParts } from './seat-parts'
@@ -26,7 +26,7 @@ const mostOffered = 3
  * @param together offer only zones where everybody sits in one part of the venue
  */
 export function elsewhere(
-  { inventory, offers }: { inventory: PlannedInventory; offers: readonly Offer[] },
+  { inventory, offers }: { inventory: PlannedInventory; offers: readonly TicketOffer[] },
   request: TicketRequest,
   ownPlaces: readonly PlaceId[],
   together = false,

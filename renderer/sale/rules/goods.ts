@@ -7,7 +7,7 @@ import { basketText, formatMoney, named } from '../../ui/text'
 
 /** An article, a gift card or a donation. Only the page knows of it until the sale. A donation that is the change of typed cash has that cash. */
 export const piece = goodsLine.extend({ currency, changeOfMinor: z.number().optional() })
-export type Piece = z.infer<typeof piece>
+export type GoodsItem = z.infer<typeof piece>
 
 export const goodsName = ({ kind, name }: Partial<Pick<GoodsLine, 'kind' | 'name'>>): string =>
   name === undefined ? basketText.goods[kind === 'donation' ? kind : 'gift'] : named(name)
@@ -18,7 +18,7 @@ export const goodsInWords = ({
   count,
   sumMinor,
 }: {
-  line: Piece
+  line: GoodsItem
   count: number
   sumMinor: number
 }): string =>
@@ -42,7 +42,7 @@ export const extrasOf = ({ goods, donatedMinor, currency }: OrderRow): string[] 
 ]
 
 /** The pieces as the terminal takes them. */
-export const wantedGoodsOf = (pieces: readonly Piece[]): WantedPiece[] =>
+export const wantedGoodsOf = (pieces: readonly GoodsItem[]): WantedPiece[] =>
   pieces.map(({ kind, articleId = '', code, priceMinor, isPreprinted }) =>
     kind === 'donation'
       ? { kind, priceMinor }

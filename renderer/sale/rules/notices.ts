@@ -31,7 +31,7 @@ export interface Adding {
 export type Remedy =
   /** `typed`: digits to keep as the customer's cash, since they were not a count. */
   | ({ does: 'add'; typed?: string } & Adding)
-  | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: Besides }
+  | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: BasketExtras }
   | { does: 'hold-seat'; seat: SeatChoice }
   | { does: 'retype'; seat: SeatChoice }
   | { does: 'sell-blocked'; sell: () => void }
@@ -70,7 +70,7 @@ export const notHeld = (notice: Pick<Notice, 'what' | 'next'> & Partial<Notice>)
 })
 
 /** A customer's state apart from the held places. */
-export type Besides = Pick<TillState, 'picks' | 'goods' | 'vouchers' | 'buyer'>
+export type BasketExtras = Pick<TillState, 'picks' | 'goods' | 'vouchers' | 'buyer'>
 
 /** Everyday refusals of a sale. All other failures are shown in red. */
 const everyday: ReadonlySet<RefusalCode> = new Set([
@@ -272,7 +272,7 @@ export function holdEndedNotice(
 }
 
 /** The notice for a basket that the cashier released. */
-export function letGoNotice(all: readonly TicketLine[], besides: Besides): Notice {
+export function letGoNotice(all: readonly TicketLine[], besides: BasketExtras): Notice {
   const picked = pickedCount(besides.picks)
   const notice = withHoldAgain({ tone: 'warn', ...tillText.letGo(all.length + picked) }, all)
   const lines = singlesOf(all)

@@ -5,7 +5,7 @@ import { countSlots, slotState } from '#shared/selling/occupancy'
 import type { PlannedInventory } from '../../stores/inventory'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
-export interface Offer {
+export interface TicketOffer {
   type: TicketType
   whyNot: ReturnType<typeof whyNotOnSale>
 }
@@ -15,28 +15,28 @@ export function offersOf(
   venue: Pick<Inventory, 'event' | 'ticketTypes'>,
   nowMs: number,
   timeZone?: string,
-): Offer[] {
+): TicketOffer[] {
   return [...venue.ticketTypes]
     .sort((a, b) => a.rank - b.rank || a.name.localeCompare(b.name))
     .map(type => ({ type, whyNot: whyNotOnSale(venue.event, type, nowMs, timeZone) }))
 }
 
 /** The offer a seat of `zone` is sold as: the first one on sale for it, else the first that is not. */
-export function offerForZone(offers: readonly Offer[], zone: string): Offer | undefined {
+export function offerForZone(offers: readonly TicketOffer[], zone: string): TicketOffer | undefined {
   const selling = offers.filter(({ type }) => type.sells.by === 'zones' && type.sells.zones.includes(zone))
   return selling.find(offer => !offer.whyNot) ?? selling[0]
 }
 
 /** The chosen offer: the one named, else the first on sale, else the first. */
-export function chosenOffer(offers: readonly Offer[], type: string | undefined): Offer | undefined {
+export function chosenOffer(offers: readonly TicketOffer[], type: string | undefined): TicketOffer | undefined {
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
 
 /** The offer that a new customer begins with: the first on sale that has a free place. */
 export function usualOffer(
   inventory: Pick<PlannedInventory, 'areas' | 'plan'>,
-  offers: readonly Offer[],
-): Offer | undefined {
+  offers: readonly TicketOffer[],
+): TicketOffer | undefined {
   return (
     offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(inventory, type)) ??
     chosenOffer(offers, undefined)
@@ -55,7 +55,7 @@ export interface PriceKey extends Pick<Price, 'priceType' | 'name'> {
  * The price types in key order: F1 to F8, then those shown in a list. The venue's list gives the order, so that a price
  * type has the same key in every zone and every event. Price types that the list lacks follow it.
  */
-export function priceKeys(offers: readonly Offer[], listed: Inventory['priceTypes'] = []): PriceKey[] {
+export function priceKeys(offers: readonly TicketOffer[], listed: Inventory['priceTypes'] = []): PriceKey[] {
   const keys = new Map(listed.map(({ priceType, name }) => [priceType, { priceType, name, isSold: false }]))
   for (const { type } of offers)
     for (const { priceType, name } of type.prices)

@@ -3,7 +3,7 @@ import { id } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
 import { type Event, instant, type Price, price, type TicketType } from '#shared/events/event'
 import { termsOf, withPartyShares } from '#shared/events/price-terms'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 
 /**
  * Places of general admission that are chosen but not held; payment sells them in one step. The price is the one quoted
@@ -27,7 +27,7 @@ export const picked = z.object({
   door: z.string().optional(),
   count: z.number().int().min(1),
 })
-export type Picked = z.infer<typeof picked>
+export type PickedTickets = z.infer<typeof picked>
 
 /** The most tickets that one transaction sells without holding them first. */
 export const mostAtOnce = 100
@@ -39,7 +39,7 @@ export function pickedOf(
   type: TicketType,
   price: Price,
   count = 1,
-): Picked {
+): PickedTickets {
   return {
     eventId: event.eventId,
     productionId: event.productionId,
@@ -60,23 +60,23 @@ export function pickedOf(
 }
 
 /** One entry for each picked ticket, at the price that the terminal will give it. */
-export function ticketsOf({ count, ...kind }: Picked): Omit<Picked, 'count'>[] {
+export function ticketsOf({ count, ...kind }: PickedTickets): Omit<PickedTickets, 'count'>[] {
   return withPartyShares(Array.from({ length: count }, () => ({ ...kind, ...termsOf(kind) })))
 }
 
-type Kind = { eventId: string; ticketType: string; priceType: string }
+type TicketKind = { eventId: string; ticketType: string; priceType: string }
 
 /** Whether both are tickets of one event, type and price type. */
-export function sameKind(a: Kind, b: Kind): boolean {
+export function sameKind(a: TicketKind, b: TicketKind): boolean {
   return a.eventId === b.eventId && a.ticketType === b.ticketType && a.priceType === b.priceType
 }
 
-export function pickedCount(picks: readonly Picked[]): number {
+export function pickedCount(picks: readonly PickedTickets[]): number {
   return picks.reduce((sum, { count }) => sum + count, 0)
 }
 
 /** Adds `more` to `picks`, up to `mostAtOnce` tickets in total. */
-export function withPick(picks: readonly Picked[], more: Picked): Picked[] {
+export function withPick(picks: readonly PickedTickets[], more: PickedTickets): PickedTickets[] {
   const count = Math.min(more.count, mostAtOnce - pickedCount(picks))
   if (count <= 0) return [...picks]
   const known = picks.find(pick => sameKind(pick, more))
@@ -85,7 +85,7 @@ export function withPick(picks: readonly Picked[], more: Picked): Picked[] {
 }
 
 /** `picks` with `count` of a kind taken away, but no less than a whole party. */
-export function withoutPick(picks: readonly Picked[], kind: Kind, count = 1): Picked[] {
+export function withoutPick(picks: readonly PickedTickets[], kind: TicketKind, count = 1): PickedTickets[] {
   return picks.flatMap(pick => {
     if (!sameKind(pick, kind)) return [pick]
     const left = pick.count - Math.max(count, pick.party ?? 1)
@@ -94,13 +94,13 @@ export function withoutPick(picks: readonly Picked[], kind: Kind, count = 1): Pi
 }
 
 /** A ticket's price in `types`; undefined if they lack it, as for another event. */
-export function listedPrice(kind: Kind, types: readonly TicketType[]): Price | undefined {
+export function listedPrice(kind: TicketKind, types: readonly TicketType[]): Price | undefined {
   const type = types.find(({ eventId, type }) => eventId === kind.eventId && type === kind.ticketType)
   return type?.prices.find(({ priceType }) => priceType === kind.priceType)
 }
 
 /** `picks` at the prices `types` have now. Events other than that of `types` keep theirs. */
-export function repriced(picks: readonly Picked[], types: readonly TicketType[]): Picked[] {
+export function repriced(picks: readonly PickedTickets[], types: readonly TicketType[]): PickedTickets[] {
   return picks.map(pick => {
     const { priceMinor, party, fromCount } = listedPrice(pick, types) ?? pick
     return { ...pick, priceMinor, party, fromCount }
@@ -108,7 +108,7 @@ export function repriced(picks: readonly Picked[], types: readonly TicketType[])
 }
 
 /** Converts `picks` to the terminal's request format. */
-export function wantedOf(picks: readonly Picked[]): Wanted[] {
+export function wantedOf(picks: readonly PickedTickets[]): PlaceSelection[] {
   return picks.map(({ eventId, ticketType, priceType, count }) => ({
     pick: 'any',
     eventId,

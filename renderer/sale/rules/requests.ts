@@ -1,4 +1,4 @@
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 
 /** Tickets of one type that go together: the price of each, and how many of them are for wheelchair places. */
 export interface TicketRequest {
@@ -8,7 +8,7 @@ export interface TicketRequest {
 }
 
 /** Derives the wish from a hold request; undefined if the request names seats or mixes ticket types. */
-export function requestOf(wanted: readonly Wanted[]): (TicketRequest & { eventId: string }) | undefined {
+export function requestOf(wanted: readonly PlaceSelection[]): (TicketRequest & { eventId: string }) | undefined {
   const [first] = wanted
   if (!first || first.pick === 'slot') return undefined
   const priceTypes: string[] = []

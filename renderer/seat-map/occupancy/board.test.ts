@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { planOf } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { createBoard, standingOf } from './board'
-import { look, type MapView } from './looks'
+import { look, type OccupancyView } from './looks'
 
 const stalls = hallSection({ sectionId: 'stalls', rows: [5], at: [0, 0], zone: 'A' })
 const balcony = hallSection({ sectionId: 'balcony', rows: [3], at: [0, 5], zone: 'B' })
@@ -15,7 +15,7 @@ const plan = planOf(
   [],
 )
 
-const view = (more: Partial<MapView> = {}): MapView => ({
+const view = (more: Partial<OccupancyView> = {}): OccupancyView => ({
   areas: [hallArea(stalls, '.hsrb'), hallArea(balcony, '...')],
   ours: [],
   asked: [],
@@ -24,7 +24,7 @@ const view = (more: Partial<MapView> = {}): MapView => ({
   ...more,
 })
 
-function boardOf(...views: readonly MapView[]) {
+function boardOf(...views: readonly OccupancyView[]) {
   const board = createBoard(plan)
   for (const own of views) board.update(own)
   return board

@@ -1,9 +1,9 @@
 import { type HoldRules, usualHoldRules } from '#shared/house-seats/rules'
 import type { BlockWhy } from '#shared/selling/block'
-import { marksOf, type Plan, rowOf, seatAt } from '../../seat-plan/plan'
-import { type AreaView, look, lookOfState, type MapView } from './looks'
+import { marksOf, type SeatPlan, rowOf, seatAt } from '../../seat-plan/plan'
+import { type AreaView, look, lookOfState, type OccupancyView } from './looks'
 
-interface Places {
+interface ZoneAvailability {
   capacity: number
   left: number
 }
@@ -13,12 +13,12 @@ interface Places {
  * Listeners are called after every change; the painter fetches the seats that changed since it last asked.
  */
 export interface Board {
-  readonly plan: Plan
+  readonly plan: SeatPlan
   /** By seat index; see `look`. */
   readonly looks: Uint8Array
   /** How many seats there are and how many of them can be taken, by zone index and by area index. */
-  readonly zones: readonly Readonly<Places>[]
-  readonly areas: readonly Readonly<Places>[]
+  readonly zones: readonly Readonly<ZoneAvailability>[]
+  readonly areas: readonly Readonly<ZoneAvailability>[]
   /** Who has the slots of each area, by area index; undefined for an area without data. */
   readonly views: readonly (AreaView | undefined)[]
   /** Seats in the selection being made. They are drawn as if already requested. */
@@ -26,7 +26,7 @@ export interface Board {
   /** The rules that give blocked seats their letters and colours. */
   readonly holdRules: HoldRules
   pick(seats: ReadonlySet<number>): void
-  update(view: MapView): void
+  update(view: OccupancyView): void
   /** The seats that look different since this was last called. */
   takeChanged(): number[]
   /** Calls `listener` after every change. @returns a function that unsubscribes */
@@ -53,7 +53,7 @@ export const blockOf = ({ plan, views }: Board, index: number): BlockWhy | undef
 /** Areas are compared in chunks of this many slots; equal chunks cost almost nothing. */
 const pieceLength = 512
 
-export function createBoard(plan: Plan): Board {
+export function createBoard(plan: SeatPlan): Board {
   const looks = new Uint8Array(plan.count).fill(look.gone)
   /** The looks from the venue's feed alone, without the seats that this page holds, requests or awaits. */
   const venue = new Uint8Array(plan.count).fill(look.gone)
@@ -73,7 +73,7 @@ export function createBoard(plan: Plan): Board {
     for (const places of placesOf(index)) places.capacity++
   }
 
-  function placesOf(index: number): Places[] {
+  function placesOf(index: number): ZoneAvailability[] {
     const zone = zones[plan.zone[index] ?? -1]
     const area = areas[areaOfRow[plan.row[index] ?? -1] ?? -1]
     // A wheelchair place that stands instead of other seats adds nothing to them.
@@ -188,8 +188,8 @@ export function createBoard(plan: Plan): Board {
 
 /** The looks that override those from the venue's feed. Later layers win. */
 function overridesOf(
-  plan: Plan,
-  { overdue = [], returning = [], ours, asked, unknown }: MapView,
+  plan: SeatPlan,
+  { overdue = [], returning = [], ours, asked, unknown }: OccupancyView,
 ): Map<number, number> {
   const marks = new Map<number, number>()
   const layers = [

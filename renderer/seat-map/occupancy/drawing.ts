@@ -1,15 +1,15 @@
 import { ruleOf } from '#shared/house-seats/rules'
 import { seatKinds } from '../../seat-plan/plan'
 import { type Palette, zoneColourCount } from '../palette'
-import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'
+import { type CanvasContext, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'
 import { circle, clockHands, cross, disc, dot, type Ink, numbers, slash, square, words } from '../shapes'
 import { type Board, blockOf } from './board'
 import { litBy } from './filter'
-import { type Look, look } from './looks'
+import { type SeatAppearance, look } from './looks'
 import { paintSections, type SectionsShown } from './paint-sections'
 
 /** Half of a seat's width by its look, in pitches. */
-const halfOf: Record<Look, number> = {
+const halfOf: Record<SeatAppearance, number> = {
   [look.free]: 0.38,
   [look.notOnSale]: 0.36,
   [look.gone]: 0.31,
@@ -22,12 +22,12 @@ const halfOf: Record<Look, number> = {
   [look.unknown]: 0.47,
 }
 /** Looks that stand out are drawn last, over their neighbours. */
-const drawingOrder: readonly Look[] = [
+const drawingOrder: readonly SeatAppearance[] = [
   ...[look.gone, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
   ...[look.returning, look.asked, look.unknown, look.ours],
 ]
 /** Each look's index in `drawingOrder`. */
-const placeInOrder = Uint8Array.from(drawingOrder, (_, index) => drawingOrder.indexOf(index as Look))
+const placeInOrder = Uint8Array.from(drawingOrder, (_, index) => drawingOrder.indexOf(index as SeatAppearance))
 /** From this pitch on (CSS pixels), free seats show their numbers too. */
 const numbersFromPitch = 24
 /** Below this pitch a number would cover the colour of a seat in the basket. */
@@ -68,7 +68,7 @@ export function drawingOf(shown: SectionsShown): SeatDrawing {
 }
 
 /** Blocked seats have the colour and the letter of their kind. Without a kind, or room for the letter, they have a cross. */
-function drawHolds(ctx: Context, scene: Scene, board: Board, seats: readonly number[]) {
+function drawHolds(ctx: CanvasContext, scene: Scene, board: Board, seats: readonly number[]) {
   const rules = seats.map(index => ruleOf(board.holdRules, blockOf(board, index) ?? { kind: 'other' }))
   for (const rule of new Set(rules)) {
     const own = seats.filter((_, n) => rules[n] === rule)
@@ -80,9 +80,9 @@ function drawHolds(ctx: Context, scene: Scene, board: Board, seats: readonly num
 }
 
 function drawLook(
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
-  seatLook: Look,
+  seatLook: SeatAppearance,
   colour: number,
   seats: readonly number[],
   ink?: Ink,
@@ -105,7 +105,7 @@ function drawLook(
 }
 
 /** The fill and outline for a look. */
-function inkOf(seatLook: Look, palette: Palette, colour: number): Ink {
+function inkOf(seatLook: SeatAppearance, palette: Palette, colour: number): Ink {
   const { surface, accent, danger, block, other, ours } = palette
   switch (seatLook) {
     case look.free:
@@ -132,7 +132,7 @@ function inkOf(seatLook: Look, palette: Palette, colour: number): Ink {
 }
 
 /** Draws a look's mark on its seats, so that no state is shown by colour alone. */
-function drawMarks(ctx: Context, scene: Scene, seatLook: Look, colour: number, seats: readonly number[]) {
+function drawMarks(ctx: CanvasContext, scene: Scene, seatLook: SeatAppearance, colour: number, seats: readonly number[]) {
   const { palette, plan } = scene
   if (seatLook === look.free) {
     const on = palette.zones[colour]?.on

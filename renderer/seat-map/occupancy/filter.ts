@@ -1,12 +1,12 @@
 import { create } from 'zustand'
-import { type Plan, seatKinds } from '../../seat-plan/plan'
+import { type SeatPlan, seatKinds } from '../../seat-plan/plan'
 import { look } from './looks'
 
 const markedKinds = ['wheelchair', 'companion', 'restricted-view'] as const
 export type MarkedKind = (typeof markedKinds)[number]
 
 /** The kinds of seat that this plan has, and that the map marks. */
-export const markedKindsIn = (plan: Plan): MarkedKind[] =>
+export const markedKindsIn = (plan: SeatPlan): MarkedKind[] =>
   markedKinds.filter(kind => plan.kind.includes(seatKinds.indexOf(kind)))
 
 /** What the legend can highlight besides the price zones. */
@@ -44,7 +44,7 @@ const looksOfEntry: Partial<Record<LegendEntry, readonly number[]>> = {
 /** Returns a test for the seats that are not dimmed. */
 export function litBy(
   filter: MapFilter | undefined,
-  plan: Plan,
+  plan: SeatPlan,
   looks: Uint8Array,
 ): (index: number) => boolean {
   if (!filter) return () => true

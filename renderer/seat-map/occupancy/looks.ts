@@ -23,13 +23,13 @@ export const look = {
   /** The customer has it now, and exchanges it for another. */
   returning: 9,
 } as const
-export type Look = (typeof look)[keyof typeof look]
+export type SeatAppearance = (typeof look)[keyof typeof look]
 
 /** Who has the slots of one area. */
 export type AreaView = Pick<InventoryArea, 'area' | 'states' | 'holders' | 'blocks'>
 
 /** What decides the looks of a venue besides the places' own states. All places are of this event. */
-export interface MapView {
+export interface OccupancyView {
   areas: readonly AreaView[]
   /** In the basket of this screen. */
   ours: readonly AreaPlace[]

@@ -1,7 +1,7 @@
 import { named } from '../../ui/text'
 import { type Size, toScreen } from '../camera'
 import type { SectionOutline } from '../outlines'
-import type { Context, Scene } from '../scene'
+import type { CanvasContext, Scene } from '../scene'
 import type { Board } from './board'
 import type { MapFilter } from './filter'
 
@@ -25,7 +25,7 @@ export interface SectionsShown {
  * coloured from the bottom in proportion to its free seats, and grey above.
  */
 export function* paintSections(
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
   size: Size,
   shown: SectionsShown,
@@ -53,7 +53,7 @@ function isLit({ plan }: Scene, { filter }: SectionsShown, { zone }: SectionOutl
   return filter?.by !== 'zones' || filter.zones.includes(plan.zones[zone] ?? '')
 }
 
-function paintShape(ctx: Context, scene: Scene, shown: SectionsShown, outline: SectionOutline) {
+function paintShape(ctx: CanvasContext, scene: Scene, shown: SectionsShown, outline: SectionOutline) {
   const { palette, plan, camera } = scene
   const { zoneColours, board } = shown
   const { capacity, left } = board.areas[outline.area] ?? { capacity: 1, left: 0 }
@@ -85,7 +85,7 @@ function paintShape(ctx: Context, scene: Scene, shown: SectionsShown, outline: S
 }
 
 /** The path runs through the outer seats' centres, so the stroke widens the shape by half a seat. */
-function fill(ctx: Context, path: Path2D, colour: string) {
+function fill(ctx: CanvasContext, path: Path2D, colour: string) {
   ctx.fillStyle = colour
   ctx.strokeStyle = colour
   ctx.fill(path)
@@ -104,7 +104,7 @@ function pathOf(outline: SectionOutline): Path2D {
   return path
 }
 
-function paintWords(ctx: Context, scene: Scene, { board }: SectionsShown, outline: SectionOutline) {
+function paintWords(ctx: CanvasContext, scene: Scene, { board }: SectionsShown, outline: SectionOutline) {
   const { camera, plan, palette } = scene
   const { box } = outline
   const room = (box.right - box.left + plan.pitch) * camera.scale

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { keysOf, type ScannerKey } from '#shared/testing/scanner'
-import { createBursts, stalledStart, type Verdict } from './bursts'
+import { createBursts, stalledStart, type BurstVerdict } from './bursts'
 
 /**
  * Presses `keys` with these gaps before each. `typed` is what reaches the screen, in order; `scans` has the codes of
@@ -12,7 +12,7 @@ function hear(keys: readonly ScannerKey[], gapsMs: readonly number[] | number) {
   const typed: string[] = []
   const scans: string[][] = []
   const waiting: string[] = []
-  const settle = (verdict: Verdict | undefined) => {
+  const settle = (verdict: BurstVerdict | undefined) => {
     if (verdict === 'typed') typed.push(...waiting)
     else if (verdict) scans.push(verdict.codes.map(code => code.map(({ key }) => key).join('')))
     if (verdict) waiting.length = 0

@@ -16,7 +16,7 @@ const longestMeanGapMs = 34
  */
 const shortest = { ended: { plain: shortestScan, shifted: 3 }, open: { plain: 8, shifted: 4 } }
 
-export interface Scan {
+export interface ScannerBurst {
   /** The keys of each code. Some scanners send every code that they see, one right after the other. */
   codes: Stroke[][]
   /** Whether Enter or Tab followed a code. */
@@ -26,7 +26,7 @@ export interface Scan {
 }
 
 /** What a stalling scanner typed before its last burst. Only capitals tell it from a person's word or sum. */
-export function stalledStart({ codes, withStalls = [] }: Scan): string {
+export function stalledStart({ codes, withStalls = [] }: ScannerBurst): string {
   const start = withStalls
     .slice(0, -(codes.at(-1)?.length ?? 0))
     .map(({ key }) => key)
@@ -35,18 +35,18 @@ export function stalledStart({ codes, withStalls = [] }: Scan): string {
 }
 
 /** What the keys since the last verdict were. */
-export type Verdict = Scan | 'typed'
+export type BurstVerdict = ScannerBurst | 'typed'
 
 export interface Bursts {
   /**
    * A key went down.
    * @returns the verdict on the keys before it, if they are over; and whether this key waits for the next verdict
    */
-  press(stroke: Stroke): { verdict: Verdict | undefined; waits: boolean }
+  press(stroke: Stroke): { verdict: BurstVerdict | undefined; waits: boolean }
   /** How long after the last key the burst is over. */
   patienceMs(): number
   /** Nothing came for `patienceMs`. */
-  quiet(): Verdict | undefined
+  quiet(): BurstVerdict | undefined
 }
 
 export function createBursts(): Bursts {
@@ -61,7 +61,7 @@ export function createBursts(): Bursts {
 
   const patienceMs = () => (isCode(open, shortest.open) ? longestStallMs : longestGapMs)
 
-  function quiet(): Verdict | undefined {
+  function quiet(): BurstVerdict | undefined {
     const isEnded = codes.length > 0
     const all = open.length > 0 ? [...codes, open] : codes
     const isScan = isEnded || isCode(open, shortest.open)

@@ -1,13 +1,13 @@
 /** A control that characters change. */
-export type Field = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
+export type ScanTargetField = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
 const fields = 'textarea, select, input:not([type=radio], [type=checkbox], [type=range], [type=file])'
 
-export const focusedField = (): Field | undefined =>
-  document.activeElement?.matches(fields) ? (document.activeElement as Field) : undefined
+export const focusedField = (): ScanTargetField | undefined =>
+  document.activeElement?.matches(fields) ? (document.activeElement as ScanTargetField) : undefined
 
 /** Notes what a field holds. @returns a function that puts that back, with the caret or selection */
-export function remember(field: Field): () => void {
+export function remember(field: ScanTargetField): () => void {
   const { value } = field
   const { selectionStart = null, selectionEnd = null } = field as Partial<HTMLInputElement>
   return () => {
@@ -18,7 +18,7 @@ export function remember(field: Field): () => void {
 }
 
 /** Changes a field as if by hand. */
-export function setValue(field: Field, value: string) {
+export function setValue(field: ScanTargetField, value: string) {
   // Uses the prototype's setter: React's own would record the value as known, and skip `onChange`.
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(field), 'value')?.set?.call(field, value)
   field.dispatchEvent(new Event(field instanceof HTMLSelectElement ? 'change' : 'input', { bubbles: true }))

@@ -69,10 +69,10 @@ const ways = {
   },
 }
 
-export type Way = keyof typeof ways
+export type ScanDecoding = keyof typeof ways
 
-export interface Reading {
-  way: Way
+export interface DecodedScan {
+  way: ScanDecoding
   text: string
 }
 
@@ -80,9 +80,9 @@ export interface Reading {
 const symbology = /^\][a-z][\da-z]/i
 
 /** Every text that the scanner may have meant, each once. `likely` comes first. */
-export function readingsOf(strokes: readonly Stroke[], likely: Way = 'layout'): Reading[] {
+export function readingsOf(strokes: readonly Stroke[], likely: ScanDecoding = 'layout'): DecodedScan[] {
   const isLocked = strokes.some(({ key, shiftKey }) => (shiftKey ? /^[a-z]$/ : /^[A-Z]$/).test(key))
-  const possible: Way[] = isLocked ? ['layout', 'us', 'locked'] : ['layout', 'us']
+  const possible: ScanDecoding[] = isLocked ? ['layout', 'us', 'locked'] : ['layout', 'us']
   return possible
     .sort((one, other) => Number(other === likely) - Number(one === likely))
     .map(way => ({ way, text: strokes.map(ways[way]).join('').replace(symbology, '').trim() }))

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { hearKeys, pressAgain, withdraw } from '../heard-keys'
-import { createBursts, longestStallMs, type Scan, stalledStart, type Verdict } from './bursts'
-import { type Field, focusedField, remember, setValue } from './field'
+import { createBursts, longestStallMs, type ScannerBurst, stalledStart, type BurstVerdict } from './bursts'
+import { type ScanTargetField, focusedField, remember, setValue } from './field'
 import { roleOf } from './strokes'
 
-type OnScan = (scan: Scan) => void
-type IsScanIn = (field: Field, scan: Scan) => boolean
+type OnScan = (scan: ScannerBurst) => void
+type IsScanIn = (field: ScanTargetField, scan: ScannerBurst) => boolean
 
 /**
  * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be a person's
@@ -23,19 +23,19 @@ export function useScans(isScanIn: IsScanIn, onScan: OnScan, { atOnce = false } 
 }
 
 /** Keys that wait for their verdict. In a field they have gone on already, and `restore` takes them out again. */
-interface Waiting {
+interface PendingKeys {
   keys: KeyboardEvent[]
-  field: Field | undefined
+  field: ScanTargetField | undefined
   restore: (() => void) | undefined
 }
 
 function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void {
   const bursts = createBursts()
-  let waiting: Waiting | undefined
+  let waiting: PendingKeys | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
   let endedAt = Number.NEGATIVE_INFINITY
 
-  function settle(verdict: Verdict | undefined) {
+  function settle(verdict: BurstVerdict | undefined) {
     if (!verdict || !waiting) return
     const { keys, field, restore } = waiting
     waiting = undefined
@@ -87,4 +87,4 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
   }
 }
 
-const begin = (field: Field | undefined): Waiting => ({ keys: [], field, restore: field && remember(field) })
+const begin = (field: ScanTargetField | undefined): PendingKeys => ({ keys: [], field, restore: field && remember(field) })

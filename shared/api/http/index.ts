@@ -5,7 +5,7 @@ import {
   type InferSchemaOutput,
 } from '@orpc/contract'
 import { entryOperations } from './entries'
-import { type Address, type OperationMeta, routeAt } from './operation'
+import { type ApiRoute, type OperationMeta, routeAt } from './operation'
 import { peopleOperations } from './people'
 import { programmeOperations } from './programme'
 import { salesOperations } from './sales'
@@ -15,11 +15,11 @@ type Operations = typeof programmeOperations &
   typeof peopleOperations &
   typeof entryOperations
 export type OperationName = keyof Operations
-type Part<Name extends OperationName, Of extends 'inputSchema' | 'outputSchema'> = NonNullable<
+type OperationSchema<Name extends OperationName, Of extends 'inputSchema' | 'outputSchema'> = NonNullable<
   Operations[Name]['~orpc'][Of]
 >
-export type Asked<Name extends OperationName> = InferSchemaOutput<Part<Name, 'inputSchema'>>
-export type Answer<Name extends OperationName> = InferSchemaInput<Part<Name, 'outputSchema'>>
+export type ApiInput<Name extends OperationName> = InferSchemaOutput<OperationSchema<Name, 'inputSchema'>>
+export type ApiOutput<Name extends OperationName> = InferSchemaInput<OperationSchema<Name, 'outputSchema'>>
 
 const operations: Operations = {
   ...programmeOperations,
@@ -29,7 +29,7 @@ const operations: Operations = {
 }
 
 /** The same operations under the paths of E-Ticket and of the reservation system. Ids move into the query or body. */
-const otherNames: Record<string, [OperationName, Address]> = {
+const otherNames: Record<string, [OperationName, ApiRoute]> = {
   userGet: ['getCustomer', 'GET /user'],
   userPost: ['createCustomer', 'POST /user'],
   eventGet: ['getEvent', 'GET /event'],
@@ -49,7 +49,7 @@ const otherNames: Record<string, [OperationName, Address]> = {
   eventsNew: ['createEvent', 'POST /events/new'],
 }
 
-function again([name, address]: [OperationName, Address]): AnyContractProcedure {
+function again([name, address]: [OperationName, ApiRoute]): AnyContractProcedure {
   const definition = (operations[name] as AnyContractProcedure)['~orpc']
   const summary = `The same as ${definition.route.method} ${definition.route.path}.`
   return new ContractProcedure({ ...definition, route: { ...routeAt(address), summary } })

@@ -9,9 +9,9 @@ export interface OperationMeta {
 }
 
 /** A method and a path. Every method but GET writes, and so needs an `Idempotency-Key`. */
-export type Address = `${'GET' | 'POST' | 'PUT' | 'DELETE'} ${HTTPPath}`
+export type ApiRoute = `${'GET' | 'POST' | 'PUT' | 'DELETE'} ${HTTPPath}`
 
-export function routeAt(address: Address) {
+export function routeAt(address: ApiRoute) {
   const [method, path] = address.split(' ') as ['GET' | 'POST' | 'PUT' | 'DELETE', HTTPPath]
   return { method, path }
 }
@@ -20,7 +20,7 @@ export function routeAt(address: Address) {
  * One call of the API. Its output is no loose object: a field that the contract does not name never leaves. A schema's
  * `title` is its name in the OpenAPI document; a body without one is named after its call.
  */
-export const operation = (address: Address, tasks: readonly ApiTask[], summary: string) =>
+export const operation = (address: ApiRoute, tasks: readonly ApiTask[], summary: string) =>
   oc.$meta<OperationMeta>({ tasks }).route({ ...routeAt(address), summary })
 
 export const nothing = z.object({})

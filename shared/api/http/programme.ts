@@ -36,7 +36,7 @@ const listedEvent = z
       .describe('The lowest price available to everyone, including the fee. Omitted if none is left.'),
   })
   .meta({ title: 'ListedEvent' })
-export type ListedEvent = z.infer<typeof listedEvent>
+export type ApiListedEvent = z.infer<typeof listedEvent>
 
 const price = z
   .object({
@@ -135,7 +135,7 @@ const change = z
 
 /** What a subscriber is sent: a change, or everything again if its position is no longer known. */
 const news = z.discriminatedUnion('type', [availability, change])
-export type News = z.infer<typeof news>
+export type ProgrammeUpdate = z.infer<typeof news>
 
 const whichEvent = z.strictObject({ eventId: id })
 const file = (type: string) => z.file().mime(`${type}; charset=utf-8`)

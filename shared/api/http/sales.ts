@@ -42,7 +42,7 @@ const hold = z
     tickets: z.array(ticket),
   })
   .meta({ title: 'Hold' })
-export type Hold = z.infer<typeof hold>
+export type ApiHold = z.infer<typeof hold>
 
 const [, card, gift, transfer] = collectTender.options
 const newPayments = z.array(z.discriminatedUnion('method', [card, gift, transfer])).max(10)

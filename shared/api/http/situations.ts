@@ -23,4 +23,4 @@ export const situations = {
   },
 } satisfies Record<string, Sentence>
 
-export type Situation = keyof typeof situations
+export type ApiSituation = keyof typeof situations

@@ -1,9 +1,9 @@
 import type { CardDay } from '../../cards/card-terminal'
-import type { PaperSection, PaperWords } from './model'
+import type { DocumentSection, DocumentTexts } from './model'
 import { fact, section, writerOf } from './writer'
 
 /** Each end of day of a card terminal: the till's own sum, and the terminal's total beside it. */
-export const cardDaySections = (days: readonly CardDay[], words: PaperWords): PaperSection[] =>
+export const cardDaySections = (days: readonly CardDay[], words: DocumentTexts): DocumentSection[] =>
   days.flatMap(({ terminalId, deviceId, at, currency, tillMinor, totalMinor, count }, n) => {
     const { text, format, time, amount, total } = writerOf(words, currency)
     return section(text.cardMachine(terminalId) + (days.length > 1 ? ` (${n + 1})` : ''), [

@@ -1,8 +1,8 @@
 import { type MadeKind, movementWays } from '../movement'
-import { differenceMinor, type Section } from '../report'
-import { type CashSums, type Count, type Counted, type Shift, safe } from '../shift'
-import type { PaperLine, PaperSection, PaperWords } from './model'
-import { fact, section, type Writer, writerOf } from './writer'
+import { differenceMinor, type ShiftReportSection } from '../report'
+import { type CashTotals, type Count, type CountedCash, type Shift, safe } from '../shift'
+import type { DocumentLine, DocumentSection, DocumentTexts } from './model'
+import { fact, section, type DrawerDocumentWriter, writerOf } from './writer'
 
 /**
  * From the float to what the drawer should hold, and what was found in it.
@@ -10,10 +10,10 @@ import { fact, section, type Writer, writerOf } from './writer'
  */
 export function cashSections(
   shift: Shift,
-  figures: Section,
-  writer: Writer,
-  rest?: CashSums,
-): PaperSection[] {
+  figures: ShiftReportSection,
+  writer: DrawerDocumentWriter,
+  rest?: CashTotals,
+): DocumentSection[] {
   const { text, amount, tally, total } = writer
   const { currency, expectedMinor, cashOut } = figures
   const lines = [
@@ -57,7 +57,7 @@ export function cashSections(
 }
 
 /** Whether cash moved the other way than its kind of movement takes it. A promoter's may do so by itself. */
-function isReversal({ drawer }: Shift, { kind, amountMinor }: Section['movements'][number]): boolean {
+function isReversal({ drawer }: Shift, { kind, amountMinor }: ShiftReportSection['movements'][number]): boolean {
   if (kind === 'promoter' || !(kind in movementWays)) return false
   const { from, to } = movementWays[kind as MadeKind]
   const comesIn = drawer === safe ? to !== 'outside' && from !== 'safe' : to === 'drawer'
@@ -66,10 +66,10 @@ function isReversal({ drawer }: Shift, { kind, amountMinor }: Section['movements
 
 /** The notes and coins that were found, the largest first. */
 export const pieceLines = (
-  { pieces = [] }: Counted,
+  { pieces = [] }: CountedCash,
   currency: string,
-  { money, tally }: Writer,
-): PaperLine[] =>
+  { money, tally }: DrawerDocumentWriter,
+): DocumentLine[] =>
   pieces
     .filter(piece => piece.currency === currency && piece.count > 0)
     .sort((one, other) => other.valueMinor - one.valueMinor)
@@ -80,14 +80,14 @@ export const pieceLines = (
 /** Every count of a shift, also those that were done again. */
 export function countSections(
   { counts, spotCounts = [], currency }: Shift,
-  words: PaperWords,
-): PaperSection[] {
+  words: DocumentTexts,
+): DocumentSection[] {
   const { text, time, person, amount } = writerOf(words, currency)
-  const besideCash = ({ cardMachines = [], vouchers }: Omit<Counted, 'cash'>) => [
+  const besideCash = ({ cardMachines = [], vouchers }: Omit<CountedCash, 'cash'>) => [
     ...cardMachines.map(cardMachine => amount(text.cardMachine(cardMachine.terminalId), cardMachine.amountMinor)),
     ...fact(text.vouchers, vouchers?.toString()),
   ]
-  const lines = counts.flatMap(({ cash, at, by, wasProvisional, ...others }, n): PaperLine[] => [
+  const lines = counts.flatMap(({ cash, at, by, wasProvisional, ...others }, n): DocumentLine[] => [
     ...Object.entries(cash).map(([own, minor]) =>
       writerOf(words, own).amount(text.countNumbered(n + 1), minor),
     ),
@@ -97,7 +97,7 @@ export function countSections(
       look: 'text',
     },
   ])
-  const spots = spotCounts.flatMap((spotCount): PaperLine[] => [
+  const spots = spotCounts.flatMap((spotCount): DocumentLine[] => [
     amount(text.spotCount, spotCount.cashMinor),
     amount(text.difference(spotCount.differenceMinor), spotCount.differenceMinor),
     { label: `${time(spotCount.at)} · ${person(spotCount.by)}`, look: 'text' },
@@ -110,10 +110,10 @@ export function countSections(
  * @param redeemed how many vouchers the sales used, if that is known
  */
 export function otherCountSections(
-  count: (Counted & Pick<Count, 'cardsExpected' | 'cardsOfShift'>) | undefined,
+  count: (CountedCash & Pick<Count, 'cardsExpected' | 'cardsOfShift'>) | undefined,
   redeemed: number | undefined,
-  { text, format, amount, total }: Writer,
-): PaperSection[] {
+  { text, format, amount, total }: DrawerDocumentWriter,
+): DocumentSection[] {
   const { vouchers, cardMachines = [], cardsExpected, cardsOfShift } = count ?? {}
   const isCompared = redeemed !== undefined && (redeemed > 0 || vouchers !== undefined)
   return [

@@ -1,11 +1,11 @@
-import type { DrawerPaper, PaperSubject, PaperWords } from './model'
+import type { DrawerDocument, DocumentSubject, DocumentTexts } from './model'
 import { xReport, zReport } from './reports'
 import { movementSlip, provisionalSlip } from './slips'
 
-export type { DrawerPaper, PaperLine, PaperSection, PaperSubject, PaperWords } from './model'
+export type { DrawerDocument, DocumentLine, DocumentSection, DocumentSubject, DocumentTexts } from './model'
 
 /** The texts of a paper of the drawer. */
-export function drawerPaper(subject: PaperSubject, words: PaperWords): DrawerPaper {
+export function drawerPaper(subject: DocumentSubject, words: DocumentTexts): DrawerDocument {
   switch (subject.is) {
     case 'z':
       return zReport(subject.closing, words)

@@ -4,7 +4,7 @@ import type { Movement } from '../movement'
 import type { Closing } from '../report'
 
 /** What a paper of the drawer is about. */
-export type PaperSubject =
+export type DocumentSubject =
   | { is: 'z'; closing: Closing }
   | { is: 'x'; interim: Interim }
   /** `currency` is that of the card machines' totals. */
@@ -12,7 +12,7 @@ export type PaperSubject =
   | { is: 'slip'; movement: Movement }
 
 /** The words of one language, and what the venue calls its people and things. */
-export interface PaperWords
+export interface DocumentTexts
   extends Pick<Catalogue, 'drawerPaperText' | 'paperNumbersText' | 'methodWords' | 'format'> {
   timeZone: string
   /** The names of the staff, by username. */
@@ -21,7 +21,7 @@ export interface PaperWords
   named(stored: string): string
 }
 
-export interface PaperLine {
+export interface DocumentLine {
   label: string
   /** How many things the amount is for. */
   count?: string
@@ -31,19 +31,19 @@ export interface PaperLine {
   look?: 'head' | 'sum' | 'text' | 'code'
 }
 
-export interface PaperSection {
+export interface DocumentSection {
   title: string
-  lines: PaperLine[]
+  lines: DocumentLine[]
 }
 
 /** The texts of an X or Z report, a provisional count or a slip. The roll, the PDF and the page all show these. */
-export interface DrawerPaper {
+export interface DrawerDocument {
   title: string
   number: string
   /** Sentences under the title that say what this paper is not. */
   remarks: string[]
-  facts: PaperLine[]
-  sections: PaperSection[]
+  facts: DocumentLine[]
+  sections: DocumentSection[]
   /** What stands under each line for a signature. */
   signers: string[]
 }

@@ -2,10 +2,10 @@ import { sum } from '../../orders/worth'
 import type { Interim } from '../contract'
 import { type PrintedNumbers, paperSeries } from '../paper-numbers'
 import type { Closing, ShiftReport } from '../report'
-import type { CashSums, Shift } from '../shift'
+import type { CashTotals, Shift } from '../shift'
 import { cardDaySections } from './card-days'
 import { cashSections, countSections, otherCountSections } from './cash'
-import type { DrawerPaper, PaperLine, PaperSection, PaperWords } from './model'
+import type { DrawerDocument, DocumentLine, DocumentSection, DocumentTexts } from './model'
 import {
   giftSections,
   moneySections,
@@ -15,9 +15,9 @@ import {
   taxSections,
   ticketSections,
 } from './sales'
-import { fact, section, type Writer, writerOf } from './writer'
+import { fact, section, type DrawerDocumentWriter, writerOf } from './writer'
 
-export function zReport(closing: Closing, words: PaperWords): DrawerPaper {
+export function zReport(closing: Closing, words: DocumentTexts): DrawerDocument {
   const { z, shift, report, approved, note } = closing
   const writer = writerOf(words, shift.currency)
   const { text, time, person } = writer
@@ -46,7 +46,7 @@ export function zReport(closing: Closing, words: PaperWords): DrawerPaper {
   }
 }
 
-export function xReport(interim: Interim, words: PaperWords): DrawerPaper {
+export function xReport(interim: Interim, words: DocumentTexts): DrawerDocument {
   const { shift, report, at } = interim
   const writer = writerOf(words, shift.currency)
   const { text, time } = writer
@@ -67,13 +67,13 @@ export function xReport(interim: Interim, words: PaperWords): DrawerPaper {
   }
 }
 
-const backupRemarks = ({ restoredWithout }: Shift, { text }: Writer) =>
+const backupRemarks = ({ restoredWithout }: Shift, { text }: DrawerDocumentWriter) =>
   restoredWithout ? text.remarks.fromBackup(restoredWithout) : []
 
 const isBlind = ({ sections }: ShiftReport) =>
   sections.some(({ expectedMinor }) => expectedMinor === undefined)
 
-const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: Writer): PaperLine[] => [
+const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: DrawerDocumentWriter): DocumentLine[] => [
   ...fact(text.day, day(shift.day)),
   ...fact(text.drawer, drawerOf(shift)),
   ...fact(text.shift, String(shift.number)),
@@ -85,9 +85,9 @@ const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: Writer)
 
 /** Each currency has its own sections. A blind report leaves out every amount from which the cash would follow. */
 function figureSections(
-  { shift, report, labels, rest }: Pick<Closing, 'shift' | 'report' | 'labels'> & { rest?: CashSums },
-  words: PaperWords,
-): PaperSection[] {
+  { shift, report, labels, rest }: Pick<Closing, 'shift' | 'report' | 'labels'> & { rest?: CashTotals },
+  words: DocumentTexts,
+): DocumentSection[] {
   const byCurrency = report.sections.flatMap(figures => {
     const writer = writerOf(words, figures.currency)
     const tickets = ticketSections(figures, labels, writer)
@@ -113,16 +113,16 @@ function figureSections(
   ]
 }
 
-const withoutAmounts = ({ title, lines }: PaperSection): PaperSection => ({
+const withoutAmounts = ({ title, lines }: DocumentSection): DocumentSection => ({
   title,
   lines: lines.map(line => (line.count ? { label: line.label, value: line.count } : line)),
 })
 
-function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLine[] {
+function recordLines({ openings, tills }: ShiftReport, writer: DrawerDocumentWriter): DocumentLine[] {
   const { text, format } = writer
   return [
     ...fact(text.openings, format.count(openings)),
-    ...tills.flatMap(({ terminalId, receipts, running }): PaperLine[] => [
+    ...tills.flatMap(({ terminalId, receipts, running }): DocumentLine[] => [
       { label: text.tillNamed(terminalId), look: 'head' },
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
       ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
@@ -134,13 +134,13 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
 /** Named and ordered as in the form that asks for them after a restore. */
 function numberLines(
   { house: venue, tills }: PrintedNumbers,
-  { text, paperNumbersText }: Writer,
-): PaperLine[] {
+  { text, paperNumbersText }: DrawerDocumentWriter,
+): DocumentLine[] {
   const lines = (numbers: Record<string, number>) =>
     paperSeries.options.flatMap(name => fact(paperNumbersText.series[name], numbers[name]?.toString()))
   return [
     ...lines(venue),
-    ...Object.entries(tills).flatMap(([id, numbers]): PaperLine[] => [
+    ...Object.entries(tills).flatMap(([id, numbers]): DocumentLine[] => [
       { label: text.tillNamed(id), look: 'head' },
       ...lines(numbers),
     ]),

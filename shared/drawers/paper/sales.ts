@@ -1,14 +1,14 @@
 import { taxIn } from '../../orders/order-rules'
 import { amountOf, merged, tallied } from '../figures'
-import type { Closing, Section } from '../report'
-import type { PaperLine, PaperSection } from './model'
-import { section, type Writer } from './writer'
+import type { Closing, ShiftReportSection } from '../report'
+import type { DocumentLine, DocumentSection } from './model'
+import { section, type DrawerDocumentWriter } from './writer'
 
 /** Payments, refunds and corrections, each by method, and what is left of each method. */
 export function moneySections(
-  { money }: Section,
-  { text, methodWords, amount, tally, total }: Writer,
-): PaperSection[] {
+  { money }: ShiftReportSection,
+  { text, methodWords, amount, tally, total }: DrawerDocumentWriter,
+): DocumentSection[] {
   const ways = (['in', 'out', 'corrected'] as const).flatMap(way => {
     const rows = money.filter(row => row.way === way)
     const lines = rows.flatMap(row =>
@@ -26,14 +26,14 @@ export function moneySections(
 }
 
 /** What a reader looks for apart from the sums. */
-export const noticedSections = ({ voids, invoices }: Section, { text, tally }: Writer): PaperSection[] =>
+export const noticedSections = ({ voids, invoices }: ShiftReportSection, { text, tally }: DrawerDocumentWriter): DocumentSection[] =>
   section(text.noticed, [
     ...tally(text.voids, voids ? [voids] : []),
     ...tally(text.invoices, invoices ? [invoices] : []),
   ])
 
 /** What the money was for. It adds up to the payments less the refunds, of which gift cards and agencies move no money. */
-export function salesSections(figures: Section, writer: Writer): PaperSection[] {
+export function salesSections(figures: ShiftReportSection, writer: DrawerDocumentWriter): DocumentSection[] {
   const { text, money, tally, total, ifAny } = writer
   const { tickets, goods, feesMinor, discountsMinor, heldMinor } = figures
   if (figures.money.length + tickets.length + goods.length === 0) return []
@@ -71,10 +71,10 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
 }
 
 /** The venue owes the tax that its receipts show. Their roundings are named, so that the sum can be checked. */
-export const taxSections = ({ taxes }: Section, { text, amount, money }: Writer): PaperSection[] =>
+export const taxSections = ({ taxes }: ShiftReportSection, { text, amount, money }: DrawerDocumentWriter): DocumentSection[] =>
   section(
     text.tax,
-    taxes.flatMap(({ basisPoints, grossMinor, taxMinor }): PaperLine[] => {
+    taxes.flatMap(({ basisPoints, grossMinor, taxMinor }): DocumentLine[] => {
       const ofGrossMinor = taxIn(grossMinor, basisPoints)
       const label = text.taxRounded(money(ofGrossMinor), money(taxMinor - ofGrossMinor))
       return [
@@ -88,10 +88,10 @@ export const taxSections = ({ taxes }: Section, { text, amount, money }: Writer)
   )
 
 /** The day's own tickets against advance sales, and then each performance by price. */
-export function ticketSections(figures: Section, labels: Closing['labels'], writer: Writer): PaperSection[] {
+export function ticketSections(figures: ShiftReportSection, labels: Closing['labels'], writer: DrawerDocumentWriter): DocumentSection[] {
   const { text, format, tally } = writer
   const { tickets, reprints } = figures
-  const soldWith = (is: (row: Ticket) => boolean | undefined) => sold(tickets).filter(is)
+  const soldWith = (is: (row: TicketSalesRow) => boolean | undefined) => sold(tickets).filter(is)
   const startOf = (eventId: string) => labels[eventId]?.start ?? ''
   const events = [...new Set(tickets.map(({ eventId }) => eventId))].sort(
     (one, other) => Date.parse(startOf(one)) - Date.parse(startOf(other)) || 0,
@@ -127,12 +127,12 @@ export function ticketSections(figures: Section, labels: Closing['labels'], writ
   ]
 }
 
-type Ticket = Section['tickets'][number]
+type TicketSalesRow = ShiftReportSection['tickets'][number]
 
-function performanceLines(rows: Ticket[], label: Closing['labels'][string] | undefined, writer: Writer) {
+function performanceLines(rows: TicketSalesRow[], label: Closing['labels'][string] | undefined, writer: DrawerDocumentWriter) {
   const { text, named, tally, time } = writer
-  const name: PaperLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
-  const start: PaperLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
+  const name: DocumentLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
+  const start: DocumentLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
   // A postponed performance has rows for the day and rows in advance.
   const prices = merged(rows, tallied, row => `${row.priceType} ${row.way} ${row.isFree} ${row.isOfSeason}`)
   const lines = [...sold(prices), ...back(prices)].flatMap(row => {
@@ -144,7 +144,7 @@ function performanceLines(rows: Ticket[], label: Closing['labels'][string] | und
 }
 
 /** By how much the venue's debt on gift cards has grown. Paying with a card lowers it. */
-export function giftSections(figures: Section, { text, tally, total }: Writer): PaperSection[] {
+export function giftSections(figures: ShiftReportSection, { text, tally, total }: DrawerDocumentWriter): DocumentSection[] {
   const cards = giftCards(figures)
   const paid = figures.money
     .filter(({ method }) => method === 'gift')
@@ -166,9 +166,9 @@ export function giftSections(figures: Section, { text, tally, total }: Writer): 
 }
 
 export const sellerSections = (
-  { sellers, goods }: Section,
-  { text, amount, person }: Writer,
-): PaperSection[] =>
+  { sellers, goods }: ShiftReportSection,
+  { text, amount, person }: DrawerDocumentWriter,
+): DocumentSection[] =>
   section(
     goods.some(({ kind }) => kind === 'donation') ? text.sellersWithDonations : text.sellers,
     sellers.map(row => amount(text.sellerWith(person(row.username), row.count), row.amountMinor)),
@@ -176,4 +176,4 @@ export const sellerSections = (
 
 const sold = <Row extends { way: string }>(rows: readonly Row[]) => rows.filter(({ way }) => way === 'sold')
 const back = <Row extends { way: string }>(rows: readonly Row[]) => rows.filter(({ way }) => way === 'back')
-const giftCards = ({ goods }: Section) => goods.filter(({ kind }) => kind === 'gift-card')
+const giftCards = ({ goods }: ShiftReportSection) => goods.filter(({ kind }) => kind === 'gift-card')

@@ -3,10 +3,10 @@ import type { Movement } from '../movement'
 import { safe } from '../shift'
 import type { ShiftMark } from '../shift-mark'
 import { otherCountSections, pieceLines } from './cash'
-import type { DrawerPaper, PaperWords } from './model'
+import type { DrawerDocument, DocumentTexts } from './model'
 import { fact, section, writerOf } from './writer'
 
-export function provisionalSlip(count: ProvisionalCount, currency: string, words: PaperWords): DrawerPaper {
+export function provisionalSlip(count: ProvisionalCount, currency: string, words: DocumentTexts): DrawerDocument {
   const { shift, counted, at, by } = count
   const writer = writerOf(words, currency)
   const { text, day, time, person } = writer
@@ -29,7 +29,7 @@ export function provisionalSlip(count: ProvisionalCount, currency: string, words
   }
 }
 
-export function movementSlip(movement: Movement, words: PaperWords): DrawerPaper {
+export function movementSlip(movement: Movement, words: DocumentTexts): DrawerDocument {
   const { kind, from, to, corrects, reason, witness } = movement
   const { text, day, time, person, total } = writerOf(words, movement.currency)
   const named = (mark?: ShiftMark) =>

@@ -2,25 +2,25 @@ import { sum } from '../../orders/worth'
 import { amountOf } from '../figures'
 import { safe } from '../shift'
 import type { ShiftMark } from '../shift-mark'
-import type { PaperLine, PaperSection, PaperWords } from './model'
+import type { DocumentLine, DocumentSection, DocumentTexts } from './model'
 
-type Tally = { count: number; amountMinor: number }
+type CountAndAmount = { count: number; amountMinor: number }
 
 /** Makes the lines of a paper in one language and one currency. */
-export function writerOf(words: PaperWords, currency: string) {
+export function writerOf(words: DocumentTexts, currency: string) {
   const { drawerPaperText: text, format, timeZone, people } = words
   const money = (minor: number) => `${minor < 0 ? '−' : ''}${format.formatMoney(Math.abs(minor), currency)}`
-  const amount = (label: string, minor: number): PaperLine => ({ label, value: money(minor) })
+  const amount = (label: string, minor: number): DocumentLine => ({ label, value: money(minor) })
   return {
     ...words,
     text,
     money,
     amount,
-    total: (label: string, minor: number): PaperLine => ({ ...amount(label, minor), look: 'sum' }),
+    total: (label: string, minor: number): DocumentLine => ({ ...amount(label, minor), look: 'sum' }),
     /** No line for an amount of 0. */
-    ifAny: (label: string, minor: number): PaperLine[] => (minor === 0 ? [] : [amount(label, minor)]),
+    ifAny: (label: string, minor: number): DocumentLine[] => (minor === 0 ? [] : [amount(label, minor)]),
     /** One line for all these rows; none without rows. */
-    tally: (label: string, rows: readonly Tally[]): PaperLine[] =>
+    tally: (label: string, rows: readonly CountAndAmount[]): DocumentLine[] =>
       rows.length === 0 ? [] : [{ ...amount(label, amountOf(rows)), count: format.count(countOf(rows)) }],
     drawerOf: ({ drawer }: ShiftMark) => (drawer === safe ? text.drawerNamed(safe) : String(drawer)),
     person: (username: string) => (Object.hasOwn(people, username) && people[username]) || username,
@@ -28,14 +28,14 @@ export function writerOf(words: PaperWords, currency: string) {
     day: (day: string) => format.date(day, 'UTC', { dateStyle: 'medium' }),
   }
 }
-export type Writer = ReturnType<typeof writerOf>
+export type DrawerDocumentWriter = ReturnType<typeof writerOf>
 
-const countOf = (rows: readonly Tally[]) => sum(rows.map(({ count }) => count))
+const countOf = (rows: readonly CountAndAmount[]) => sum(rows.map(({ count }) => count))
 
 /** No section without lines. */
-export const section = (title: string, lines: PaperLine[]): PaperSection[] =>
+export const section = (title: string, lines: DocumentLine[]): DocumentSection[] =>
   lines.length === 0 ? [] : [{ title, lines }]
 
 /** No line without a value. */
-export const fact = (label: string, value: string | undefined): PaperLine[] =>
+export const fact = (label: string, value: string | undefined): DocumentLine[] =>
   value ? [{ label, value }] : []

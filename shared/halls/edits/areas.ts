@@ -6,7 +6,7 @@ import { moved, sizeOf } from './arrange'
 import { inserted, patched, tidied, withRows, withSections } from './change'
 import { usualStep } from './geometry'
 import { nextRowLabels } from './labels'
-import { boxOf, type Edited, pictureId, type Selection, selectionOf } from './selection'
+import { boxOf, type PlanEditResult, pictureId, type PlanSelection, selectionOf } from './selection'
 
 /** `name`, or `name 2`, `name 3`… if one of `others` has it. */
 export function freeName(others: readonly { name: string }[], name: string): string {
@@ -44,7 +44,7 @@ export const withFixture = (
   ),
 })
 
-export function removed(plan: HallPlan, { seats, shapes }: Selection): HallPlan {
+export function removed(plan: HallPlan, { seats, shapes }: PlanSelection): HallPlan {
   const rest = withRows(plan, row => {
     const staying = row.seats.filter(seat => !seats.has(seat.seatId))
     return staying.length === row.seats.length ? row : { ...row, seats: staying }
@@ -56,7 +56,7 @@ export function removed(plan: HallPlan, { seats, shapes }: Selection): HallPlan 
   })
 }
 
-const selectedRows = ({ rows }: PlanSection, { seats }: Selection): PlanRow[] =>
+const selectedRows = ({ rows }: PlanSection, { seats }: PlanSelection): PlanRow[] =>
   rows
     .map(row => ({ ...row, seats: row.seats.filter(seat => seats.has(seat.seatId)) }))
     .filter(row => row.seats.length > 0)
@@ -76,7 +76,7 @@ export function withRowsIn(plan: HallPlan, section: PlanSection, added: readonly
 }
 
 /** Puts the selected seats into another section, or into a new one of this name. They keep their ids and labels. */
-export function movedToSection(plan: HallPlan, selection: Selection, to: PlanSection | string): HallPlan {
+export function movedToSection(plan: HallPlan, selection: PlanSelection, to: PlanSection | string): HallPlan {
   const from = plan.sections.filter(section => section !== to)
   const rows = from.flatMap(section => selectedRows(section, selection))
   const rest = removed(plan, selectionOf(rows.flatMap(row => row.seats)))
@@ -92,7 +92,7 @@ export function movedToSection(plan: HallPlan, selection: Selection, to: PlanSec
  * Copies the selection. The copy of a whole section is a new section beside it, and so is a table's copy. Rows are copied
  * behind themselves, with the next free labels.
  */
-export function duplicated(plan: HallPlan, selection: Selection): Edited {
+export function duplicated(plan: HallPlan, selection: PlanSelection): PlanEditResult {
   const nextId = newSeatIds()
   const ids = new Map([...selection.seats, ...selection.shapes].map(id => [id, nextId()]))
   const copyOf = (seat: PlanSeat) =>
@@ -127,7 +127,7 @@ export function duplicated(plan: HallPlan, selection: Selection): Edited {
   return { plan: moved(copy, copies, by), selection: copies }
 }
 
-function withShapesCopied(plan: HallPlan, { shapes }: Selection, ids: ReadonlyMap<string, string>): HallPlan {
+function withShapesCopied(plan: HallPlan, { shapes }: PlanSelection, ids: ReadonlyMap<string, string>): HallPlan {
   const fixtures = plan.fixtures
     .filter(({ fixtureId }) => shapes.has(fixtureId))
     .map(fixture => ({ ...fixture, fixtureId: ids.get(fixture.fixtureId) ?? '' }))

@@ -1,7 +1,7 @@
 import type { HallPlan } from '../plan'
 import { withMovedSeats } from './change'
 import {
-  type Box,
+  type BoundingBox,
   cornerAt,
   edge,
   middleOf,
@@ -12,10 +12,10 @@ import {
   plus,
   pointsOf,
 } from './geometry'
-import { boxOf, pictureId, type Selection, selectedSeats } from './selection'
+import { boxOf, pictureId, type PlanSelection, selectedSeats } from './selection'
 
 /** Sends each selected seat, and each corner of a selected shape, to a new point. */
-export function transformed(plan: HallPlan, selection: Selection, to: (point: Point) => Point): HallPlan {
+export function transformed(plan: HallPlan, selection: PlanSelection, to: (point: Point) => Point): HallPlan {
   const seats = selectedSeats(plan, selection).map(
     ({ seat }) => [seat.seatId, placedAt(seat, to(seat))] as const,
   )
@@ -31,7 +31,7 @@ export function transformed(plan: HallPlan, selection: Selection, to: (point: Po
 }
 
 /** Moves the selection, at most to the edge of the plan. */
-export function moved(plan: HallPlan, selection: Selection, by: Point): HallPlan {
+export function moved(plan: HallPlan, selection: PlanSelection, by: Point): HallPlan {
   if (plan.picture && selection.shapes.has(pictureId))
     return { ...plan, picture: placedAt(plan.picture, plus(plan.picture, by)) }
   const { left, top, right, bottom } = boxOf(plan, selection)
@@ -43,7 +43,7 @@ export function moved(plan: HallPlan, selection: Selection, by: Point): HallPlan
 }
 
 /** Turns the selection clockwise around its centre of gravity, so that turning back restores it. */
-export function turned(plan: HallPlan, selection: Selection, degrees: number): HallPlan {
+export function turned(plan: HallPlan, selection: PlanSelection, degrees: number): HallPlan {
   const seats = selectedSeats(plan, selection)
   const centre =
     seats.length === 0
@@ -57,7 +57,7 @@ export function turned(plan: HallPlan, selection: Selection, degrees: number): H
 }
 
 /** Swaps left and right within the selection. */
-export function flipped(plan: HallPlan, selection: Selection): HallPlan {
+export function flipped(plan: HallPlan, selection: PlanSelection): HallPlan {
   const middle = middleOf(boxOf(plan, selection))
   return transformed(plan, selection, ({ x, y }) => ({ x: 2 * middle.x - x, y }))
 }
@@ -68,7 +68,7 @@ const smallest = 0.5
 /** Stretches the selected shapes or the picture from the top left corner. The picture keeps its proportions. */
 export function resized(
   plan: HallPlan,
-  selection: Selection,
+  selection: PlanSelection,
   size: { width?: number; height?: number },
 ): HallPlan {
   if (plan.picture && selection.shapes.has(pictureId))
@@ -86,4 +86,4 @@ export function resized(
   }))
 }
 
-export const sizeOf = ({ left, top, right, bottom }: Box) => ({ width: right - left, height: bottom - top })
+export const sizeOf = ({ left, top, right, bottom }: BoundingBox) => ({ width: right - left, height: bottom - top })

@@ -1,6 +1,6 @@
 import type { HallPlan, PlanRow, PlanSeat, PlanSection } from '../plan'
 import { distance } from '../seating-blocks'
-import type { Selection } from './selection'
+import type { PlanSelection } from './selection'
 
 /** Maps a list, and returns the same list if nothing changed. */
 function mapped<T>(all: T[], change: (one: T) => T): T[] {
@@ -29,7 +29,7 @@ export const withRows = (plan: HallPlan, change: (row: PlanRow, section: PlanSec
 /** Changes the selected seats. */
 export const withSeats = (
   plan: HallPlan,
-  { seats }: Selection,
+  { seats }: PlanSelection,
   change: (seat: PlanSeat) => PlanSeat,
 ): HallPlan =>
   withRows(plan, row => {

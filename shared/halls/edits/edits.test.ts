@@ -23,7 +23,7 @@ import {
   between,
   boxOf,
   everything,
-  type Selection,
+  type PlanSelection,
   selectedSeats,
   shapesOf,
   wholeShape,
@@ -49,7 +49,7 @@ const options = { section: 'Stalls', zone: 'a', numbering: { scheme: 'consecutiv
 const zoned = { ...emptyPlan, zones: plan.zones }
 
 describe('every edit', () => {
-  const edits: Record<string, (of: HallPlan, selection: Selection) => HallPlan> = {
+  const edits: Record<string, (of: HallPlan, selection: PlanSelection) => HallPlan> = {
     move: (of, selection) => moved(of, selection, { x: -1e9, y: 0.123456 }),
     turn: (of, selection) => turned(of, selection, 33),
     flip: flipped,

@@ -1,12 +1,12 @@
 import { folded } from '../../base/folded'
 import type { HallPlan, PlanRow, PlanSection } from '../plan'
-import { nothing, type Selection, selectionOf, shapesOf, united, wholeRows, wholeSections } from './selection'
+import { nothing, type PlanSelection, selectionOf, shapesOf, united, wholeRows, wholeSections } from './selection'
 
 /**
  * Finds what a manager types: `F`, `A-E`, `F 12`, `F12`, `F 1-4`, a section's name alone or before any of these, or the
  * name of a shape. Commas separate several. Without a name, rows are looked for in the first section that has them.
  */
-export function find(plan: HallPlan, typed: string): Selection {
+export function find(plan: HallPlan, typed: string): PlanSelection {
   let sections = plan.sections
   let found = nothing
   let rowWords: string[] = []
@@ -32,7 +32,7 @@ function findIn(
   plan: HallPlan,
   sections: readonly PlanSection[],
   words: readonly string[],
-): { selection: Selection; section?: PlanSection } | undefined {
+): { selection: PlanSelection; section?: PlanSection } | undefined {
   const whole = folded(words.join(' '))
   const inFirstOf = (some: readonly PlanSection[], rest: readonly string[]) => {
     for (const section of some) {
@@ -54,7 +54,7 @@ function findIn(
   return shape && { selection: selectionOf([], [shape.id]) }
 }
 
-function placesIn(plan: HallPlan, section: PlanSection, words: readonly string[]): Selection | undefined {
+function placesIn(plan: HallPlan, section: PlanSection, words: readonly string[]): PlanSelection | undefined {
   if (words.length === 0) return wholeSections(plan, [section])
   const rows = range(section.rows, words.join(' '))
   if (rows.length > 0) return wholeRows(plan, rows)

@@ -3,7 +3,7 @@ import { distance, type Point } from '../seating-blocks'
 
 export type { Point }
 
-export interface Box {
+export interface BoundingBox {
   left: number
   top: number
   right: number
@@ -18,7 +18,7 @@ export const origin: Point = { x: 0, y: 0 }
 export const pointsOf = (corners: Corners): Point[] => corners.map(([x, y]) => ({ x, y }))
 
 /** The smallest box around `points`; without points, the origin. */
-export function boxAround(points: readonly Point[]): Box {
+export function boxAround(points: readonly Point[]): BoundingBox {
   const [first = origin] = points
   const box = { left: first.x, top: first.y, right: first.x, bottom: first.y }
   for (const { x, y } of points) {
@@ -30,18 +30,18 @@ export function boxAround(points: readonly Point[]): Box {
   return box
 }
 
-export const middleOf = ({ left, top, right, bottom }: Box): Point => ({
+export const middleOf = ({ left, top, right, bottom }: BoundingBox): Point => ({
   x: (left + right) / 2,
   y: (top + bottom) / 2,
 })
 
 export const middleOfShape = ({ points }: { points: Corners }): Point => middleOf(boxAround(pointsOf(points)))
 
-export const isWithin = ({ left, top, right, bottom }: Box, { x, y }: Point): boolean =>
+export const isWithin = ({ left, top, right, bottom }: BoundingBox, { x, y }: Point): boolean =>
   x >= left && x <= right && y >= top && y <= bottom
 
 /** Clockwise from the top left. */
-export const cornersOf = ({ left, top, right, bottom }: Box): [number, number][] => [
+export const cornersOf = ({ left, top, right, bottom }: BoundingBox): [number, number][] => [
   [left, top],
   [right, top],
   [right, bottom],

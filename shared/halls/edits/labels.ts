@@ -3,10 +3,10 @@ import { type HallPlan, labelLength, type PlanRow, type PlanSeat, type PlanSecti
 import { aisleFrom, distance } from '../seating-blocks'
 import { patched, withRows, withSections } from './change'
 import { origin, runsBackwards } from './geometry'
-import type { Selection } from './selection'
+import type { PlanSelection } from './selection'
 
 /** Numbers the selected seats, each row by itself. A wheelchair place that replaces seats keeps its label. */
-export function numbered(plan: HallPlan, selection: Selection, numbering: Numbering): HallPlan {
+export function numbered(plan: HallPlan, selection: PlanSelection, numbering: Numbering): HallPlan {
   return withRows(plan, row => {
     const listed = row.seats.filter(seat => selection.seats.has(seat.seatId) && !seat.insteadOf)
     if (listed.length === 0) return row
@@ -28,7 +28,7 @@ function blockSizes(seats: readonly PlanSeat[]): number[] {
 /** Labels the rows that have selected seats from `first` on, each section by itself. */
 export function lettered(
   plan: HallPlan,
-  selection: Selection,
+  selection: PlanSelection,
   first: string,
   { isFromBack = false, ...lettering }: Lettering & { isFromBack?: boolean },
 ): HallPlan {

@@ -4,20 +4,20 @@ import { aisleFrom, distance } from '../seating-blocks'
 import type { Zone } from '../venue'
 import { inserted, patched, withRows, withSeats } from './change'
 import { boxAround, middleOf, placedAt } from './geometry'
-import { type Edited, type Selection, seatsWhere, selectedSeats, selectionOf } from './selection'
+import { type PlanEditResult, type PlanSelection, seatsWhere, selectedSeats, selectionOf } from './selection'
 
-type Marks = Partial<Pick<PlanSeat, 'label' | 'zone' | 'door' | 'grade' | 'heldFor' | 'isRemovable'>>
+type EditableSeatMarks = Partial<Pick<PlanSeat, 'label' | 'zone' | 'door' | 'grade' | 'heldFor' | 'isRemovable'>>
 
 /** Sets marks on the selected seats; a mark that is given as undefined is removed. */
-export const marked = (plan: HallPlan, selection: Selection, marks: Marks): HallPlan =>
+export const marked = (plan: HallPlan, selection: PlanSelection, marks: EditableSeatMarks): HallPlan =>
   withSeats(plan, selection, seat => patched(seat, marks))
 
 const plain = { companionOf: undefined, insteadOf: undefined, viewNote: undefined }
 
-export const madeOrdinary = (plan: HallPlan, selection: Selection): HallPlan =>
+export const madeOrdinary = (plan: HallPlan, selection: PlanSelection): HallPlan =>
   withSeats(plan, selection, seat => patched(seat, { ...plain, kind: 'seat' }))
 
-export const withRestrictedView = (plan: HallPlan, selection: Selection, viewNote: string): HallPlan =>
+export const withRestrictedView = (plan: HallPlan, selection: PlanSelection, viewNote: string): HallPlan =>
   withSeats(plan, selection, seat =>
     patched(seat, { ...plain, kind: 'restricted-view', viewNote: viewNote || undefined }),
   )
@@ -29,7 +29,7 @@ const companionReach = 3
  * Makes pairs of a wheelchair place and its companion seat out of the selected seats that stand near each other. A seat
  * that is left over becomes a wheelchair place. Pairs that are selected again swap their roles.
  */
-export function paired(plan: HallPlan, selection: Selection): HallPlan {
+export function paired(plan: HallPlan, selection: PlanSelection): HallPlan {
   const selected = selectedSeats(plan, selection)
   // A seat under a wheelchair place is never sold together with it, so it cannot be its companion.
   const replaced = new Set(selected.flatMap(({ seat }) => seat.insteadOf ?? []))
@@ -83,9 +83,9 @@ export function canBeReplaced(seats: readonly FoundSeat[]): boolean {
  */
 export function withPlaceInstead(
   plan: HallPlan,
-  selection: Selection,
+  selection: PlanSelection,
   labelOf: (seat: string) => string,
-): Edited {
+): PlanEditResult {
   const found = selectedSeats(plan, selection)
   const [first] = found
   if (!first || !canBeReplaced(found)) return { plan, selection }
@@ -113,7 +113,7 @@ export function withPlaceInstead(
 }
 
 /** Adds a price zone, and paints the selected seats with it. */
-export function withNewZone(plan: HallPlan, selection: Selection, name: string): HallPlan {
+export function withNewZone(plan: HallPlan, selection: PlanSelection, name: string): HallPlan {
   const zoneId = newIdFor(name)
   return marked({ ...plan, zones: [...plan.zones, { zoneId, name }] }, selection, { zone: zoneId })
 }

@@ -29,10 +29,10 @@ import {
 } from './geometry'
 import { nextRowLabels, nextSeatLabel } from './labels'
 import { withNewFixture } from './new-shapes'
-import { type Edited, selectionOf, united } from './selection'
+import { type PlanEditResult, selectionOf, united } from './selection'
 
 /** Where new seats stand, before they have ids and labels. Each list is a row. */
-export interface Seating {
+export interface NewSeatLayout {
   rows: Point[][]
   /** The corners of the table that the one row stands around. */
   table?: Point[]
@@ -44,7 +44,7 @@ const series = (count: number) => Array.from({ length: count }, (_, n) => n)
 export function blockAt(
   middle: Point,
   { rows, seats, curve }: { rows: number; seats: number; curve: number },
-): Seating {
+): NewSeatLayout {
   const front = ((seats - 1) * usualStep.seat) / ((curve * Math.PI) / 180)
   const seatAt = (row: number, seat: number): Point => {
     const x = (seat - (seats - 1) / 2) * usualStep.seat
@@ -60,7 +60,7 @@ export function blockAt(
 const legRoom = 0.6
 
 /** A round table, or a long one with seats on two sides. Seats are listed clockwise. */
-export function tableAt(middle: Point, { seats, isRound }: { seats: number; isRound: boolean }): Seating {
+export function tableAt(middle: Point, { seats, isRound }: { seats: number; isRound: boolean }): NewSeatLayout {
   if (isRound) {
     const radius = Math.max(1.15, 0.6 / Math.sin(Math.PI / Math.max(2, seats)))
     const circle = (count: number, circleRadius: number) =>
@@ -104,7 +104,7 @@ export interface SeatingOptions extends Lettering {
 }
 
 /** Adds rows or a table. Their labels follow those that the section has. */
-export function withSeating(plan: HallPlan, { rows, table }: Seating, options: SeatingOptions): Edited {
+export function withSeating(plan: HallPlan, { rows, table }: NewSeatLayout, options: SeatingOptions): PlanEditResult {
   const { section: wanted, zone, numbering, without } = options
   const section = typeof wanted === 'string' ? { ...newArea(plan, wanted), rows: [] } : wanted
   const labels = nextRowLabels(section, rows.length, { without, isTable: table !== undefined })
@@ -145,7 +145,7 @@ export function inLineWithRow(plan: HallPlan, point: Point): { beside: FoundSeat
 }
 
 /** Shifts new rows by less than a seat, onto the stage's axis or into line with a row nearby. */
-export function inLineWithRows(plan: HallPlan, { rows }: Seating): Seating {
+export function inLineWithRows(plan: HallPlan, { rows }: NewSeatLayout): NewSeatLayout {
   const [front = []] = rows
   const own = front[front.length >> 1] ?? origin
   const near = seatNear(plan, [own], joins.along)?.seat ?? own
@@ -160,7 +160,7 @@ export function inLineWithRows(plan: HallPlan, { rows }: Seating): Seating {
 }
 
 /** Adds one seat to the row of `beside`, in that seat's zone. */
-export function withSeatBeside(plan: HallPlan, { section, row, seat }: FoundSeat, at: Point): Edited {
+export function withSeatBeside(plan: HallPlan, { section, row, seat }: FoundSeat, at: Point): PlanEditResult {
   const added = newSeat(newSeatIds()(), nextSeatLabel(row, seat), seat.zone, at)
   return { plan: withRowsIn(plan, section, [{ ...row, seats: [added] }]), selection: selectionOf([added]) }
 }

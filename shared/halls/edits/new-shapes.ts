@@ -18,9 +18,9 @@ import {
   pointsOf,
   usualStep,
 } from './geometry'
-import { type Edited, seatsWhere, selectionOf } from './selection'
+import { type PlanEditResult, seatsWhere, selectionOf } from './selection'
 
-export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | 'label' | 'points'>): Edited {
+export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | 'label' | 'points'>): PlanEditResult {
   const fixtureId = newIdFor(fixture.kind)
   return {
     plan: { ...plan, fixtures: [...plan.fixtures, { fixtureId, ...fixture }] },
@@ -29,7 +29,7 @@ export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | '
 }
 
 /** Draws a pillar or a sound desk, and removes the seats under it. */
-export function withObstacle(plan: HallPlan, label: string, points: Fixture['points']): Edited {
+export function withObstacle(plan: HallPlan, label: string, points: Fixture['points']): PlanEditResult {
   const box = boxAround(pointsOf(points))
   const under = seatsWhere(plan, seat => isWithin(box, seat))
   return withNewFixture(removed(plan, under), { kind: 'other', label, points })
@@ -38,7 +38,7 @@ export function withObstacle(plan: HallPlan, label: string, points: Fixture['poi
 export function withStandingArea(
   plan: HallPlan,
   wanted: Pick<StandingArea, 'name' | 'capacity' | 'points'>,
-): Edited {
+): PlanEditResult {
   const area = { ...wanted, ...newArea(plan, wanted.name) }
   return { plan: { ...plan, standing: [...plan.standing, area] }, selection: selectionOf([], [area.areaId]) }
 }
@@ -51,10 +51,10 @@ export function nextDoorLabel({ fixtures }: HallPlan, labelOf: (number: string) 
   return labelOf(String(number))
 }
 
-export type Line = readonly [from: Point, to: Point]
+export type LineSegment = readonly [from: Point, to: Point]
 
 /** The line across all rows of a section, through the gap beside a seat on the side of `point`. */
-export function lineThrough({ section, row, seat }: FoundSeat, point: Point): Line {
+export function lineThrough({ section, row, seat }: FoundSeat, point: Point): LineSegment {
   const place = row.seats.indexOf(seat)
   const [other = seat] = [row.seats[place + 1], row.seats[place - 1]]
     .filter(neighbour => neighbour !== undefined)
@@ -70,7 +70,7 @@ export function lineThrough({ section, row, seat }: FoundSeat, point: Point): Li
 }
 
 /** Draws an aisle. Every row that it crosses opens there, so that the seats on its two sides are no neighbours. */
-export function withAisle(plan: HallPlan, line: Line): Edited {
+export function withAisle(plan: HallPlan, line: LineSegment): PlanEditResult {
   const opened = withRows(plan, row => {
     const after = row.isTable
       ? -1
@@ -90,8 +90,8 @@ export function withAisle(plan: HallPlan, line: Line): Edited {
   return withNewFixture(opened, { kind: 'aisle', label: '', points: line.map(cornerAt) })
 }
 
-const sideOf = ([from, to]: Line, point: Point): number => dot(minus(point, from), behind(minus(to, from)))
+const sideOf = ([from, to]: LineSegment, point: Point): number => dot(minus(point, from), behind(minus(to, from)))
 
-const separates = (line: Line, [a, b]: Line): boolean => sideOf(line, a) < 0 !== sideOf(line, b) < 0
+const separates = (line: LineSegment, [a, b]: LineSegment): boolean => sideOf(line, a) < 0 !== sideOf(line, b) < 0
 
-const crosses = (a: Line, b: Line): boolean => separates(a, b) && separates(b, a)
+const crosses = (a: LineSegment, b: LineSegment): boolean => separates(a, b) && separates(b, a)

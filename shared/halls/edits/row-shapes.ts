@@ -2,10 +2,10 @@ import type { HallPlan, PlanRow, PlanSeat } from '../plan'
 import { distance } from '../seating-blocks'
 import { withMovedSeats } from './change'
 import { behind, dot, heading, minus, origin, type Point, placedAt, plus, runsBackwards } from './geometry'
-import { type Selection, selectedSeats } from './selection'
+import { type PlanSelection, selectedSeats } from './selection'
 
 /** The selected seats of one row, from the left, measured along the row. */
-interface Run {
+interface RowGeometry {
   seats: PlanSeat[]
   /** Each seat's distance from the middle, along the row; negative on the left. */
   offsets: number[]
@@ -18,7 +18,7 @@ interface Run {
 }
 
 /** The selected seats of each row that is no table, section by section, the front row first. */
-function runsOf(plan: HallPlan, selection: Selection): Run[][] {
+function runsOf(plan: HallPlan, selection: PlanSelection): RowGeometry[][] {
   const sections = new Map<object, Map<PlanRow, PlanSeat[]>>()
   for (const { section, row, seat } of selectedSeats(plan, selection)) {
     if (row.isTable) continue
@@ -36,7 +36,7 @@ function runsOf(plan: HallPlan, selection: Selection): Run[][] {
   })
 }
 
-function runOf(listed: PlanSeat[]): Omit<Run, 'depth'> {
+function runOf(listed: PlanSeat[]): Omit<RowGeometry, 'depth'> {
   const seats = runsBackwards(listed[0] ?? origin, listed.at(-1) ?? origin) ? listed.toReversed() : listed
   const [first = origin, last = first] = [seats[0], seats.at(-1)]
   let length = 0
@@ -54,7 +54,7 @@ function runOf(listed: PlanSeat[]): Omit<Run, 'depth'> {
   }
 }
 
-function rearranged<T extends Run>(
+function rearranged<T extends RowGeometry>(
   plan: HallPlan,
   runs: readonly T[],
   to: (run: T, place: number, seat: Point) => Point,
@@ -74,7 +74,7 @@ export interface RowShape {
   rowStep: number | undefined
 }
 
-export function shapeOf(plan: HallPlan, selection: Selection): RowShape {
+export function shapeOf(plan: HallPlan, selection: PlanSelection): RowShape {
   const [runs = []] = runsOf(plan, selection)
   const front = runs.find(run => run.seats.length > 2)
   const seatSteps = runs.flatMap(({ seats }) =>
@@ -104,7 +104,7 @@ function curveOf({
   seats: [first = origin],
   middle,
   along,
-}: Omit<Run, 'seats'> & { seats: Point[] }): number {
+}: Omit<RowGeometry, 'seats'> & { seats: Point[] }): number {
   const toMiddle = minus(middle, first)
   return (4 * Math.atan2(dot(toMiddle, behind(along)), dot(toMiddle, along)) * 180) / Math.PI
 }
@@ -113,7 +113,7 @@ function curveOf({
 export const curveAtMost = 270
 
 /** Bends the selected rows of each section into arcs around one centre. At 0 they are straight. */
-export function curved(plan: HallPlan, selection: Selection, degrees: number): HallPlan {
+export function curved(plan: HallPlan, selection: PlanSelection, degrees: number): HallPlan {
   const angle = (Math.min(curveAtMost, Math.max(-curveAtMost, degrees)) * Math.PI) / 180
   const arcs = runsOf(plan, selection).flatMap(all => {
     const runs = all.filter(run => run.seats.length > 2 && run.length > 0)
@@ -136,7 +136,7 @@ const limited = (step: number, { least, most }: { least: number; most: number })
   Math.min(most, Math.max(least, step))
 
 /** Stretches each selected row around its middle until its seats are `step` apart. */
-export function withSeatStep(plan: HallPlan, selection: Selection, step: number): HallPlan {
+export function withSeatStep(plan: HallPlan, selection: PlanSelection, step: number): HallPlan {
   const { seatStep } = shapeOf(plan, selection)
   if (!seatStep) return plan
   const factor = limited(step, stepLimits.seat) / seatStep
@@ -146,7 +146,7 @@ export function withSeatStep(plan: HallPlan, selection: Selection, step: number)
 }
 
 /** Moves the selected rows until they are `step` apart. The front row stays. */
-export function withRowStep(plan: HallPlan, selection: Selection, step: number): HallPlan {
+export function withRowStep(plan: HallPlan, selection: PlanSelection, step: number): HallPlan {
   const { rowStep } = shapeOf(plan, selection)
   if (!rowStep) return plan
   const more = limited(step, stepLimits.row) / rowStep - 1

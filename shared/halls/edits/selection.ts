@@ -1,39 +1,39 @@
 import { type FoundSeat, type HallPlan, type PlanRow, type PlanSeat, seatsIn } from '../plan'
 import { distance } from '../seating-blocks'
-import { type Box, boxAround, type Corners, isWithin, middleOf, middleOfShape, pointsOf } from './geometry'
+import { type BoundingBox, boxAround, type Corners, isWithin, middleOf, middleOfShape, pointsOf } from './geometry'
 
 /** What an edit applies to: seats by `seatId`, and fixtures, standing areas or the picture by their ids. */
-export interface Selection {
+export interface PlanSelection {
   seats: ReadonlySet<string>
   shapes: ReadonlySet<string>
 }
 
 /** A plan after an edit that makes new things, and those things. */
-export interface Edited {
+export interface PlanEditResult {
   plan: HallPlan
-  selection: Selection
+  selection: PlanSelection
 }
 
 /** The picture under the plan, among a selection's shapes. No stored id has a colon. */
 export const pictureId = ':picture'
 
-export const selectionOf = (seats: Iterable<PlanSeat>, shapes: Iterable<string> = []): Selection => ({
+export const selectionOf = (seats: Iterable<PlanSeat>, shapes: Iterable<string> = []): PlanSelection => ({
   seats: new Set(Array.from(seats, seat => seat.seatId)),
   shapes: new Set(shapes),
 })
 
 export const nothing = selectionOf([])
 
-export const united = (a: Selection, b: Selection): Selection => ({
+export const united = (a: PlanSelection, b: PlanSelection): PlanSelection => ({
   seats: new Set([...a.seats, ...b.seats]),
   shapes: new Set([...a.shapes, ...b.shapes]),
 })
 
-export const includes = (all: Selection, part: Selection): boolean =>
+export const includes = (all: PlanSelection, part: PlanSelection): boolean =>
   [...part.seats].every(id => all.seats.has(id)) && [...part.shapes].every(id => all.shapes.has(id))
 
 /** Adds `part`, or takes it away if all of it is selected. */
-export function toggled(all: Selection, part: Selection): Selection {
+export function toggled(all: PlanSelection, part: PlanSelection): PlanSelection {
   if (!includes(all, part)) return united(all, part)
   return {
     seats: new Set([...all.seats].filter(id => !part.seats.has(id))),
@@ -41,7 +41,7 @@ export function toggled(all: Selection, part: Selection): Selection {
   }
 }
 
-export interface Shape {
+export interface PlanShape {
   id: string
   name: string
   kind: HallPlan['fixtures'][number]['kind'] | 'standing'
@@ -49,15 +49,15 @@ export interface Shape {
 }
 
 /** The standing areas and fixtures of a plan, in the order in which they lie on each other. */
-export const shapesOf = ({ standing, fixtures }: HallPlan): Shape[] => [
+export const shapesOf = ({ standing, fixtures }: HallPlan): PlanShape[] => [
   ...standing.map(({ areaId, name, points }) => ({ id: areaId, name, kind: 'standing' as const, points })),
   ...fixtures.map(({ fixtureId, label, kind, points }) => ({ id: fixtureId, name: label, kind, points })),
 ]
 
-export const selectedShapes = (plan: HallPlan, { shapes }: Selection): Shape[] =>
+export const selectedShapes = (plan: HallPlan, { shapes }: PlanSelection): PlanShape[] =>
   shapes.size === 0 ? [] : shapesOf(plan).filter(({ id }) => shapes.has(id))
 
-export function selectedSeats(plan: HallPlan, { seats }: Selection): FoundSeat[] {
+export function selectedSeats(plan: HallPlan, { seats }: PlanSelection): FoundSeat[] {
   const found: FoundSeat[] = []
   if (seats.size === 0) return found
   for (const section of plan.sections)
@@ -67,33 +67,33 @@ export function selectedSeats(plan: HallPlan, { seats }: Selection): FoundSeat[]
 }
 
 /** The box around the selected seats' centres and shapes. */
-export const boxOf = (plan: HallPlan, selection: Selection): Box =>
+export const boxOf = (plan: HallPlan, selection: PlanSelection): BoundingBox =>
   boxAround([
     ...selectedSeats(plan, selection).map(({ seat }) => seat),
     ...selectedShapes(plan, selection).flatMap(shape => pointsOf(shape.points)),
   ])
 
-export const seatsWhere = (plan: HallPlan, test: (seat: PlanSeat) => unknown): Selection =>
+export const seatsWhere = (plan: HallPlan, test: (seat: PlanSeat) => unknown): PlanSelection =>
   selectionOf(Array.from(seatsIn(plan), ({ seat }) => seat).filter(test))
 
 /** Seats whose centre lies in `box`, and shapes that lie in it whole. */
-export const within = (plan: HallPlan, box: Box): Selection => ({
+export const within = (plan: HallPlan, box: BoundingBox): PlanSelection => ({
   seats: seatsWhere(plan, seat => isWithin(box, seat)).seats,
   shapes: new Set(
     shapesOf(plan).flatMap(({ id, points }) => (pointsOf(points).every(at => isWithin(box, at)) ? [id] : [])),
   ),
 })
 
-export const everything = (plan: HallPlan): Selection => ({
+export const everything = (plan: HallPlan): PlanSelection => ({
   seats: seatsWhere(plan, () => true).seats,
   shapes: new Set(shapesOf(plan).map(({ id }) => id)),
 })
 
-const standsAround = (row: PlanRow, shape: Shape) =>
+const standsAround = (row: PlanRow, shape: PlanShape) =>
   row.isTable && shape.kind === 'table' && distance(middleOf(boxAround(row.seats)), middleOfShape(shape)) < 1
 
 /** Whole rows, with the tables that they stand around. */
-export function wholeRows(plan: HallPlan, rows: readonly PlanRow[]): Selection {
+export function wholeRows(plan: HallPlan, rows: readonly PlanRow[]): PlanSelection {
   const tables = shapesOf(plan).filter(shape => rows.some(row => standsAround(row, shape)))
   return selectionOf(
     rows.flatMap(row => row.seats),
@@ -102,7 +102,7 @@ export function wholeRows(plan: HallPlan, rows: readonly PlanRow[]): Selection {
 }
 
 /** Whole sections, with their tables and the aisles that run through them. */
-export function wholeSections(plan: HallPlan, sections: HallPlan['sections']): Selection {
+export function wholeSections(plan: HallPlan, sections: HallPlan['sections']): PlanSelection {
   const boxes = sections.map(({ rows }) => boxAround(rows.flatMap(row => row.seats)))
   const aisles = shapesOf(plan).filter(
     shape => shape.kind === 'aisle' && boxes.some(box => isWithin(box, middleOfShape(shape))),
@@ -120,7 +120,7 @@ export function wholeSections(plan: HallPlan, sections: HallPlan['sections']): S
 }
 
 /** A shape, with the seats around it if it is a table. */
-export function wholeShape(plan: HallPlan, shape: Shape): Selection {
+export function wholeShape(plan: HallPlan, shape: PlanShape): PlanSelection {
   const rows = plan.sections.flatMap(({ rows }) => rows.filter(row => standsAround(row, shape)))
   return selectionOf(
     rows.flatMap(row => row.seats),
@@ -129,7 +129,7 @@ export function wholeShape(plan: HallPlan, shape: Shape): Selection {
 }
 
 /** The seats between two seats of a section: in each row from the one to the other, those that stand between them. */
-export function between(from: FoundSeat, to: FoundSeat): Selection {
+export function between(from: FoundSeat, to: FoundSeat): PlanSelection {
   if (from.section !== to.section) return selectionOf([from.seat, to.seat])
   const span = <T>(all: readonly T[], a: number, b: number) => all.slice(Math.min(a, b), Math.max(a, b) + 1)
   const { rows } = from.section

@@ -3,7 +3,7 @@ import { type PlanSeat, seatsAtMost } from '../plan'
 import type { Point } from '../seating-blocks'
 import type { Fixture } from '../venue'
 
-export type Marks = Partial<
+export type DraftSeatMarks = Partial<
   Pick<PlanSeat, 'kind' | 'door' | 'viewNote' | 'grade' | 'heldFor' | 'isRemovable'>
 >
 
@@ -19,7 +19,7 @@ export interface DraftSeat extends Point {
   /** The guid of a companion's wheelchair place, or its label in the same row. */
   companionOf?: string | undefined
   isAtTable?: boolean | undefined
-  marks?: Marks
+  marks?: DraftSeatMarks
   line?: number | undefined
 }
 
@@ -28,7 +28,7 @@ export interface DraftFixture extends Pick<Fixture, 'kind' | 'label'> {
 }
 
 /** What every reader makes of its form. The steps then change it in place until it is a plan. */
-export interface Draft {
+export interface PlanDraft {
   /** `none`: the file has no positions. `own`: it has its own unit. `seats`: its unit is the seat's width. */
   units: 'none' | 'own' | 'seats'
   seats: DraftSeat[]
@@ -40,7 +40,7 @@ export interface Draft {
   areaIds?: Map<string, string>
 }
 
-export const emptyDraft = (units: Draft['units']): Draft => ({ units, seats: [], fixtures: [], standing: [] })
+export const emptyDraft = (units: PlanDraft['units']): PlanDraft => ({ units, seats: [], fixtures: [], standing: [] })
 
 /** @throws UnreadableFile if the file describes more seats than a plan can have */
 export function checkSeatCount(count: number): void {

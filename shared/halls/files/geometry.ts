@@ -3,14 +3,14 @@ import { distance, type Point } from '../seating-blocks'
 /** The distance between two rows of a plan that we draw, in seat widths. */
 export const rowPitch = 1.25
 
-export interface Box {
+export interface DraftBounds {
   left: number
   top: number
   right: number
   bottom: number
 }
 
-export function boxOf(points: readonly Point[]): Box {
+export function boxOf(points: readonly Point[]): DraftBounds {
   const { x = 0, y = 0 } = points[0] ?? {}
   const box = { left: x, top: y, right: x, bottom: y }
   for (const point of points) {
@@ -27,7 +27,7 @@ export function middleOf(points: readonly Point[]): Point {
   return { x: (left + right) / 2, y: (top + bottom) / 2 }
 }
 
-export const isInside = ({ x, y }: Point, { left, top, right, bottom }: Box): boolean =>
+export const isInside = ({ x, y }: Point, { left, top, right, bottom }: DraftBounds): boolean =>
   x >= left && x <= right && y >= top && y <= bottom
 
 export const rectangle = (x: number, y: number, width: number, height: number): Point[] => [

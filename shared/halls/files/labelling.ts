@@ -3,15 +3,15 @@ import { distance } from '../seating-blocks'
 import { nameOfColour } from './colours'
 import type { DraftSeat } from './draft'
 import { pairsOf } from './geometry'
-import type { AnswerTo, Reading } from './reading'
+import type { PlanAnswerTo, Reading } from './reading'
 import { colourIn } from './words'
 
 /* Drawings show where seats stand, but often not what they are called. */
 
-type Row = readonly DraftSeat[]
+type RowToLabel = readonly DraftSeat[]
 
 /** Labels the rows of each section, which are given from the front to the back. */
-export function letterRows(sections: readonly (readonly Row[])[], reading: Reading): void {
+export function letterRows(sections: readonly (readonly RowToLabel[])[], reading: Reading): void {
   const names = sections.flatMap(rows => rows.map(([seat]) => seat?.section ?? ''))
   const answer = reading.ask('lettering', names)
   const without = answer === 'without-i-o' ? ['I', 'O'] : []
@@ -21,7 +21,7 @@ export function letterRows(sections: readonly (readonly Row[])[], reading: Readi
   }
 }
 
-const numberings: Record<AnswerTo<'numbering'>, Numbering> = {
+const numberings: Record<PlanAnswerTo<'numbering'>, Numbering> = {
   'from-left': { scheme: 'consecutive' },
   'from-right': { scheme: 'consecutive', isFromRight: true },
   'odd-left': { scheme: 'odd-left' },
@@ -29,7 +29,7 @@ const numberings: Record<AnswerTo<'numbering'>, Numbering> = {
 }
 
 /** Labels the seats of each row, which are given from left to right, `pitch` apart. */
-export function numberSeats(rows: readonly Row[], pitch: number, reading: Reading): void {
+export function numberSeats(rows: readonly RowToLabel[], pitch: number, reading: Reading): void {
   const names = rows.flatMap(([seat]) => (seat ? reading.rowName(seat) : []))
   const numbering = numberings[reading.ask('numbering', names)]
   for (const row of rows) {

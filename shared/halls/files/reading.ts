@@ -34,15 +34,15 @@ export const answersTo = {
   'new-ids': ['new'],
   split: ['split', 'keep'],
 } as const
-export type QuestionId = keyof typeof answersTo
-export type AnswerTo<Id extends QuestionId> = (typeof answersTo)[Id][number]
+export type PlanQuestionId = keyof typeof answersTo
+export type PlanAnswerTo<Id extends PlanQuestionId> = (typeof answersTo)[Id][number]
 
 /** The answers that somebody has chosen, by `keyOf` their questions. An answer that its question does not have counts as none. */
-export type Answers = Partial<Record<string, string>>
+export type PlanAnswers = Partial<Record<string, string>>
 
 /** One question covers everything in the file that it concerns. */
-export interface Question {
-  id: QuestionId
+export interface PlanQuestion {
+  id: PlanQuestionId
   /** The value that is asked about, where each value has a question of its own. */
   about?: string | undefined
   /** The answer that the plan was made with. */
@@ -53,10 +53,10 @@ export interface Question {
 }
 
 /** Such as `gaps` or `kind:w/c`. An answer to `kind` alone counts for every value without an answer of its own. */
-export const keyOf = ({ id, about }: Pick<Question, 'id' | 'about'>): string =>
+export const keyOf = ({ id, about }: Pick<PlanQuestion, 'id' | 'about'>): string =>
   about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
 
-export type RejectionReason =
+export type PlanRejectionReason =
   | 'no-row'
   | 'no-seat'
   | 'no-section'
@@ -73,14 +73,14 @@ export type RejectionReason =
 
 /** Something in the file that is not in the plan. `left-out` follows from an answer; the others are faults of the file. */
 export interface Rejection {
-  reason: RejectionReason
+  reason: PlanRejectionReason
   /** The text that could not be read, or the seat. */
   value: string
   line?: number | undefined
 }
 
 /** The names of things that a file leaves unnamed, in the venue's language. */
-export interface Names {
+export interface DefaultPlanNames {
   section: string
   zone: string
   /** Followed by a number, for the zone of each colour. */
@@ -93,7 +93,7 @@ export interface Names {
 }
 
 /** These questions cannot be judged by a sample, so they name more of what they concern. */
-const listing: readonly QuestionId[] = [
+const listing: readonly PlanQuestionId[] = [
   'unread-columns',
   'unread-text',
   'odd-labels',
@@ -101,16 +101,16 @@ const listing: readonly QuestionId[] = [
   'colours',
   'kinds',
 ]
-const examplesAtMost = (id: QuestionId) => (listing.includes(id) ? 20 : 3)
+const examplesAtMost = (id: PlanQuestionId) => (listing.includes(id) ? 20 : 3)
 
 /** One pass through a file. It gives out the answers, and notes each question and everything that is rejected. */
 export class Reading {
-  readonly questions: Question[] = []
+  readonly questions: PlanQuestion[] = []
   readonly rejected: Rejection[] = []
 
   constructor(
-    readonly names: Names,
-    private readonly answers: Answers,
+    readonly names: DefaultPlanNames,
+    private readonly answers: PlanAnswers,
   ) {}
 
   /**
@@ -118,13 +118,13 @@ export class Reading {
    * @param usual the default, where the file suggests another than the question's first answer
    * @param about the value that this question is about
    */
-  ask<Id extends QuestionId>(
+  ask<Id extends PlanQuestionId>(
     id: Id,
     concerned: readonly string[],
-    usual?: AnswerTo<Id>,
+    usual?: PlanAnswerTo<Id>,
     about?: string,
-  ): AnswerTo<Id> {
-    const offered: readonly AnswerTo<Id>[] = answersTo[id]
+  ): PlanAnswerTo<Id> {
+    const offered: readonly PlanAnswerTo<Id>[] = answersTo[id]
     const key = keyOf({ id, about })
     const asked = this.questions.find(question => keyOf(question) === key)
     const chosen = asked?.answer ?? this.answers[key] ?? this.answers[id]
@@ -141,7 +141,7 @@ export class Reading {
   readonly rowName = ({ section, row }: InRow): string => this.names.rowAt(section, row)
   readonly seatName = ({ section, row, label }: DraftSeat): string => this.names.seatAt(section, row, label)
 
-  reject(reason: RejectionReason, value: string, line?: number): void {
+  reject(reason: PlanRejectionReason, value: string, line?: number): void {
     this.rejected.push({ reason, value: shortened(value), line })
   }
 }

@@ -1,10 +1,10 @@
-import type { Line } from './lines'
-import type { Topic } from './rules'
+import type { TypedPlanLine } from './lines'
+import type { RowDetailName } from './rules'
 
-const ofSection: Topic[] = ['isStageless', 'level', 'side', 'door', 'zoneName']
-const marks: Topic[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special', 'hasCompanions']
-const changes: Topic[] = [...marks, 'without', 'withoutSeats', 'withoutNamed']
-const ofSeats: Topic[] = [...ofSection, ...changes, 'seats', 'withoutRows', 'obstacle', 'scheme']
+const ofSection: RowDetailName[] = ['isStageless', 'level', 'side', 'door', 'zoneName']
+const marks: RowDetailName[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special', 'hasCompanions']
+const changes: RowDetailName[] = [...marks, 'without', 'withoutSeats', 'withoutNamed']
+const ofSeats: RowDetailName[] = [...ofSection, ...changes, 'seats', 'withoutRows', 'obstacle', 'scheme']
 
 /** The topics that each kind of line uses. A phrase about any other topic is reported. */
 const used = {
@@ -13,22 +13,22 @@ const used = {
   heading: [...ofSection, 'isGap'],
   marking: ofSeats,
   drawing: [...ofSeats, 'isFromRight', 'aisles', 'isGap', 'isCurved'],
-} satisfies Record<string, Topic[]>
+} satisfies Record<string, RowDetailName[]>
 
-export const marksSeats = ({ phrases }: Line): boolean => marks.some(topic => phrases.has(topic))
-export const changesSeats = ({ phrases }: Line): boolean => changes.some(topic => phrases.has(topic))
+export const marksSeats = ({ phrases }: TypedPlanLine): boolean => marks.some(topic => phrases.has(topic))
+export const changesSeats = ({ phrases }: TypedPlanLine): boolean => changes.some(topic => phrases.has(topic))
 
 /**
  * The phrases of a line that were understood, but change nothing.
  * @param missed the topics that found nothing to change in this line's rows
  */
 export function idleIn(
-  line: Line,
+  line: TypedPlanLine,
   kind: keyof typeof used,
-  missed: Partial<Record<Topic, boolean>> = {},
+  missed: Partial<Record<RowDetailName, boolean>> = {},
 ): string[] {
   const { scheme, special } = line
-  const topics: Topic[] = used[kind]
+  const topics: RowDetailName[] = used[kind]
   const isIdle: typeof missed = {
     ...missed,
     hasCompanions: special ? special.kind !== 'wheelchair' : kind !== 'marking',

@@ -1,7 +1,7 @@
 import { folded } from '../../base/folded'
 import { rounded } from '../coordinate'
 import { newIdFor, withIdsOf } from '../ids'
-import type { Obstacle } from '../obstacles'
+import type { HallObstacle } from '../obstacles'
 import { fixturesAtMost, type HallPlan, type PlanSection, type StandingArea, seatsIn } from '../plan'
 import type { Fixture } from '../venue'
 import { lineReader } from './lines'
@@ -24,7 +24,7 @@ const sideGap = 5
  */
 export function hallTyper(
   vocabularies: readonly Vocabulary[],
-  names: UsualNames & Record<'stage' | Obstacle, string>,
+  names: UsualNames & Record<'stage' | HallObstacle, string>,
 ) {
   const readLine = lineReader(vocabularies)
   return (
@@ -54,20 +54,20 @@ export function hallTyper(
   }
 }
 
-type Point = readonly [x: number, y: number]
+type PointTuple = readonly [x: number, y: number]
 
-const seatPoints = (section: Pick<PlanSection, 'rows'>): Point[] =>
-  section.rows.flatMap(row => row.seats.map(({ x, y }): Point => [x, y]))
-const corners = ({ points }: StandingArea | Fixture): Point[] => points
+const seatPoints = (section: Pick<PlanSection, 'rows'>): PointTuple[] =>
+  section.rows.flatMap(row => row.seats.map(({ x, y }): PointTuple => [x, y]))
+const corners = ({ points }: StandingArea | Fixture): PointTuple[] => points
 
-function boxOf(points: readonly Point[]) {
+function boxOf(points: readonly PointTuple[]) {
   const end = (axis: 0 | 1, pick: typeof Math.min) =>
     points.reduce((so, point) => pick(so, point[axis]), points[0]?.[axis] ?? 0)
   const [left, right] = [end(0, Math.min), end(0, Math.max)]
   return { middle: (left + right) / 2, width: right - left, top: end(1, Math.min), bottom: end(1, Math.max) }
 }
 
-function drawnInto(before: HallPlan, typed: TypedHall, names: Record<Obstacle, string>): HallPlan {
+function drawnInto(before: HallPlan, typed: TypedHall, names: Record<HallObstacle, string>): HallPlan {
   const plan = {
     ...before,
     zones: typed.zones,
@@ -83,10 +83,10 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<Obstacle, s
   /** Adds an area, or replaces its namesake. `draw` gets the middle of the area's front edge. */
   function put<Area extends { name: string }>(
     areas: Area[],
-    pointsOf: (area: Area) => Point[],
+    pointsOf: (area: Area) => PointTuple[],
     name: string,
     draw: (x: number, y: number, namesake?: Area) => Area,
-    spot?: Point,
+    spot?: PointTuple,
   ) {
     const at = areas.findIndex(area => folded(area.name) === folded(name))
     const namesake = areas[at]
@@ -101,7 +101,7 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<Obstacle, s
   }
 
   /** The first free spot beside the first section, from its front row backwards. */
-  function beside(side: 'left' | 'right', width: number, depth: number): Point {
+  function beside(side: 'left' | 'right', width: number, depth: number): PointTuple {
     const { middle, top, ...main } = boxOf(plan.sections.slice(0, 1).flatMap(seatPoints))
     const x = middle + (side === 'left' ? -1 : 1) * (main.width / 2 + sideGap + width / 2)
     const inTheWay = everything().filter(point => Math.abs(point[0] - x) < width / 2 + 1)
@@ -164,7 +164,7 @@ function stageBefore({ sections, standing }: HallPlan, label: string): Fixture[]
 }
 
 function rectangle(middle: number, top: number, width: number, depth: number): [number, number][] {
-  const around: Point[] = [
+  const around: PointTuple[] = [
     [-width / 2, 0],
     [width / 2, 0],
     [width / 2, depth],

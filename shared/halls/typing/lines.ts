@@ -1,8 +1,8 @@
-import { rulesOf, type Said, type Topic, type Vocabulary } from './rules'
+import { rulesOf, type ParsedRowDetails, type RowDetailName, type Vocabulary } from './rules'
 import { shorthandOf } from './shorthand'
 
 /** What one typed line says. */
-export interface Line extends Said {
+export interface TypedPlanLine extends ParsedRowDetails {
   /** The section that begins here, or the standing area's name. */
   heading?: string
   /** The first and the last row. */
@@ -15,7 +15,7 @@ export interface Line extends Said {
   /** It speaks of several things, as `Boxes 1-2:` and `each` do. */
   isSeveral?: boolean
   /** The words that were typed for each topic. */
-  phrases: Map<Topic, string>
+  phrases: Map<RowDetailName, string>
   /** The words that were not understood. */
   unknown: string[]
   /** The phrases that contradict an earlier one of the line. */
@@ -24,9 +24,9 @@ export interface Line extends Said {
 
 /** A typed line as the plain lines that it stands for. */
 export interface Readings {
-  usual: Line[]
+  usual: TypedPlanLine[]
   /** What it says if `A1` is a seat, and not a row. */
-  ofSeats: Line[] | undefined
+  ofSeats: TypedPlanLine[] | undefined
 }
 
 const lineLength = 400
@@ -78,7 +78,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     'iu',
   )
 
-  function readStart(text: string, line: Line): string {
+  function readStart(text: string, line: TypedPlanLine): string {
     const [area, name = '', before, behind] = standing.exec(text) ?? []
     if (area !== undefined) {
       const [heading = '', ...between] = name.split(':')
@@ -112,8 +112,8 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     return rest.slice(all.length)
   }
 
-  function read(typed: string): Line {
-    const line: Line = { phrases: new Map(), unknown: [], overruled: [] }
+  function read(typed: string): TypedPlanLine {
+    const line: TypedPlanLine = { phrases: new Map(), unknown: [], overruled: [] }
     const text = typed.trim()
     let rest = fromNextWord(readStart(text.slice(0, lineLength), line))
     while (rest !== '') {
@@ -140,8 +140,8 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
 const fromNextWord = (text: string) => text.replace(/^[\s,;:.()]+/, '')
 
 /** Lists add up. Anything else may be said again, as in "odd left, even right", but not contradicted. */
-function add(line: Line, said: Said, phrase: string): void {
-  for (const topic of Object.keys(said) as Topic[]) {
+function add(line: TypedPlanLine, said: ParsedRowDetails, phrase: string): void {
+  for (const topic of Object.keys(said) as RowDetailName[]) {
     const [before, value] = [line[topic], said[topic]]
     if (before === undefined) Object.assign(line, said).phrases.set(topic, phrase)
     else if (Array.isArray(before) && Array.isArray(value))

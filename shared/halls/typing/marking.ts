@@ -1,12 +1,12 @@
 import { rounded } from '../coordinate'
 import type { PlanSeat } from '../plan'
-import type { Said } from './rules'
+import type { ParsedRowDetails } from './rules'
 
 /** Marks the named seats of a row. */
 export function mark(
   row: readonly PlanSeat[],
   named: readonly PlanSeat[],
-  said: Said,
+  said: ParsedRowDetails,
   zone: string | undefined,
 ): void {
   const { door, grade, heldFor, isRemovable, special, hasCompanions } = said

@@ -1,10 +1,10 @@
 import { Nearby } from '../files/geometry'
-import { type Obstacle, outlineOver } from '../obstacles'
+import { type HallObstacle, outlineOver } from '../obstacles'
 import type { PlanRow } from '../plan'
 import type { TypedSection } from './reading'
 
 /** Missing seats within this distance, in seat widths, make room for one thing. A desk may reach across an aisle. */
-const reach: Record<Obstacle, number> = { pillar: 1.6, desk: 2.5 }
+const reach: Record<HallObstacle, number> = { pillar: 1.6, desk: 2.5 }
 
 /** Takes the missing seats out of rows that are laid out, and outlines what stands in their place. */
 export function withoutMissing(rows: readonly PlanRow[], missing: TypedSection['missing']) {

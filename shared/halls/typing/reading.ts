@@ -1,14 +1,14 @@
 import { folded } from '../../base/folded'
 import { newIdFor, newSeatIds } from '../ids'
-import type { Obstacle } from '../obstacles'
+import type { HallObstacle } from '../obstacles'
 import { boxSeatsAtMost, noRow } from '../place-label'
 import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../plan'
 import type { Zone } from '../venue'
 import { changesSeats, idleIn, marksSeats } from './effects'
-import type { Line, Readings } from './lines'
+import type { TypedPlanLine, Readings } from './lines'
 import { isPaired, mark } from './marking'
 import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
-import { isAmong, type Said, type Span } from './rules'
+import { isAmong, type ParsedRowDetails, type NumberSpan } from './rules'
 
 /** Why a line, or a part of it, was left out. `line` counts from 1; `what` is the words or the row concerned. */
 export interface LineProblem {
@@ -40,11 +40,11 @@ export interface LineProblem {
 export interface TypedSection extends Pick<PlanSection, 'areaId' | 'name' | 'level' | 'door'> {
   /** The line that begins it. */
   line: number
-  side?: Said['side']
+  side?: ParsedRowDetails['side']
   /** The rows still have their missing seats, so that these keep their room. */
   rows: TypedRow[]
   /** The ids of the missing seats, with what stands there. */
-  missing: Map<string, Obstacle | undefined>
+  missing: Map<string, HallObstacle | undefined>
   zoneName?: string | undefined
 }
 
@@ -62,7 +62,7 @@ export interface TypedHall {
 /** The names of a section and a standing area that were typed without one. */
 export type UsualNames = Record<'section' | 'standing', string>
 
-type Problem = Omit<LineProblem, 'line'>
+type TypingProblem = Omit<LineProblem, 'line'>
 
 /** A line draws its rows if they are new to the section, and marks their seats if they are there already. */
 export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHall {
@@ -79,7 +79,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
   let isAfterGap = false
   let seatCount = 0
 
-  function read(line: Line, number: number): Problem | undefined {
+  function read(line: TypedPlanLine, number: number): TypingProblem | undefined {
     const { heading, standing, level, door, side } = line
     if (line.isStageless) hall.hasStage = false
     if (heading && heading.length > 80) return { kind: 'unknown', what: heading }
@@ -111,7 +111,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     return noEffect(idleIn(line, 'heading'))
   }
 
-  function readRows(into: TypedSection, ends: [string, string], line: Line): Problem | undefined {
+  function readRows(into: TypedSection, ends: [string, string], line: TypedPlanLine): TypingProblem | undefined {
     const { seats = [], without = [], withoutRows = [], withoutSeats = [], withoutNamed = [], aisles } = line
     const [all, kept] = [labelsFrom(ends, []), labelsFrom(ends, withoutRows)]
     if (!all || !kept) return { kind: 'row-order', what: ends.join('–') }
@@ -181,7 +181,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     )
   }
 
-  function draw(into: TypedSection, labels: string[], line: Line): Problem | undefined {
+  function draw(into: TypedSection, labels: string[], line: TypedPlanLine): TypingProblem | undefined {
     const whole = wholeOf(line.seats ?? [])
     if (!whole || whole.first === 0) return { kind: 'no-seats', what: labels[0] ?? '' }
     const row = seatsFrom(whole, line.isGap ? { aisles: 'middle', ...line } : line)
@@ -197,14 +197,14 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
   }
 
   const troubled = new Set<TypedSection | undefined>()
-  const isDrawn = ({ rows }: Line) => section?.rows.some(({ label }) => label === rows?.[0])
+  const isDrawn = ({ rows }: TypedPlanLine) => section?.rows.some(({ label }) => label === rows?.[0])
   for (const [n, { usual: plain, ofSeats }] of lines.entries()) {
     const parts = ofSeats?.every(isDrawn) && !plain.some(isDrawn) ? ofSeats : plain
     const standingBefore = hall.standing.length
     const found = parts.map(part => read(part, n + 1)).find(Boolean)
     hall.areaNames.push((hall.standing[standingBefore] ?? section)?.name ?? '')
     const unknown = parts.find(part => part.unknown.length > 0)?.unknown
-    const problem: Problem | undefined = unknown ? { kind: 'unknown', what: unknown.join(' ') } : found
+    const problem: TypingProblem | undefined = unknown ? { kind: 'unknown', what: unknown.join(' ') } : found
     if (!problem) continue
     hall.problems.push({ line: n + 1, ...problem })
     troubled.add(section)
@@ -220,7 +220,7 @@ const boxRows: [string, string] = [noRow, noRow]
 const hasRow = ({ rows }: TypedSection, label: string) => rows.some(row => row.label === label)
 
 /** Of a row that is drawn, `C 5 pillar` says what `C no seat 5 (pillar)` does. */
-function withObstacleForSeats(line: Line): Line {
+function withObstacleForSeats(line: TypedPlanLine): TypedPlanLine {
   const { seats, ...rest } = line
   if (!seats || !line.obstacle || changesSeats(line)) return line
   // `C 1-4, 6-10 (pillar)` names the seats that stay.
@@ -231,14 +231,14 @@ function withObstacleForSeats(line: Line): Line {
   return { ...rest, withoutSeats: seats, phrases: new Map(phrases) }
 }
 
-const noEffect = (phrases: readonly string[]): Problem | undefined =>
+const noEffect = (phrases: readonly string[]): TypingProblem | undefined =>
   phrases.length > 0 ? { kind: 'no-effect', what: phrases.join(', ') } : undefined
 
-const isNamed = ({ scheme, seats }: Line, { label }: PlanSeat) =>
+const isNamed = ({ scheme, seats }: TypedPlanLine, { label }: PlanSeat) =>
   scheme !== (Number(label) % 2 === 1 ? 'even' : 'odd') && (!seats || isAmong(seats, label))
 
 /** Whether the rows have seats of this span, and reach as far as it does. */
-function haveSeats(rows: readonly TypedRow[], span: Span): boolean {
+function haveSeats(rows: readonly TypedRow[], span: NumberSpan): boolean {
   const some = (has: (label: string) => boolean) => rows.some(row => row.seats.some(seat => has(seat.label)))
   return (
     some(label => isAmong([span], label)) &&

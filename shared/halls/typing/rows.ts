@@ -1,7 +1,7 @@
 import { rounded } from '../coordinate'
 import { rowLabels, seatLabels } from '../numbering'
 import type { PlanRow, PlanSeat } from '../plan'
-import type { Said, Span } from './rules'
+import type { ParsedRowDetails, NumberSpan } from './rules'
 
 /** A typed row before its section is laid out: `x` runs along the row, and `y` is still 0. */
 export interface TypedRow extends PlanRow {
@@ -29,7 +29,7 @@ export function labelsFrom([first, last]: [string, string], without: string[]): 
  * The whole row of which `1-4, 6-24` names the seats that are there.
  * @returns undefined if the numbers do not run one way, or leave most of the row empty
  */
-export function wholeOf(spans: readonly Span[]): Span | undefined {
+export function wholeOf(spans: readonly NumberSpan[]): NumberSpan | undefined {
   if (spans.length < 2) return spans[0]
   // `10, 12` is more likely two counts than two seats.
   if (spans.length === 2 && spans.every(({ last }) => last === undefined)) return undefined
@@ -41,7 +41,7 @@ export function wholeOf(spans: readonly Span[]): Span | undefined {
 }
 
 /** The label and the position along the row of each seat that a line draws, from left to right. */
-export function seatsFrom(named: Span, { aisles, ...numbering }: Said): { label: string; x: number }[] {
+export function seatsFrom(named: NumberSpan, { aisles, ...numbering }: ParsedRowDetails): { label: string; x: number }[] {
   const [from, until] = named.last === undefined ? [1, named.first] : [named.first, named.last]
   const { scheme = 'consecutive' } = numbering
   const isEveryOther = named.last !== undefined && (scheme === 'odd' || scheme === 'even')

@@ -1,6 +1,6 @@
 import type { Catalogue } from '../../languages'
 import type { Numbering } from '../numbering'
-import type { Obstacle } from '../obstacles'
+import type { HallObstacle } from '../obstacles'
 import type { PlanSeat } from '../plan'
 import { holdKinds } from '../venue'
 
@@ -8,23 +8,23 @@ import { holdKinds } from '../venue'
 export type Vocabulary = Catalogue['typingText']['word']
 
 /** `5`, or `5-8`. */
-export interface Span {
+export interface NumberSpan {
   first: number
   last?: number
 }
 
 /** What the phrases of a line say, by topic. */
-export interface Said extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
+export interface ParsedRowDetails extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
   /** A single number is a count if the rows are new. */
-  seats?: Span[]
-  withoutSeats?: Span[]
+  seats?: NumberSpan[]
+  withoutSeats?: NumberSpan[]
   withoutRows?: string[]
   /** Seats to leave out that name their row, as `A1` does. */
-  withoutNamed?: (Span & { row: string })[]
+  withoutNamed?: (NumberSpan & { row: string })[]
   /** Numbers to leave out, which may be rows or seats. */
-  without?: Span[]
+  without?: NumberSpan[]
   /** What stands where seats are missing. */
-  obstacle?: Obstacle
+  obstacle?: HallObstacle
   scheme?: Numbering['scheme']
   isFromRight?: true
   /** After how many seats from the left there is an aisle. */
@@ -42,16 +42,16 @@ export interface Said extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFo
   /** The end of a zone's or a tier's name, if it has a meaning of its own. */
   markInName?: string
 }
-export type Topic = keyof Said
+export type RowDetailName = keyof ParsedRowDetails
 
-type Rule = [pattern: string, says: (text: string) => Said]
+type TypingRule = [pattern: string, says: (text: string) => ParsedRowDetails]
 
 /**
  * The first rule that fits is taken, so longer phrases come first. A line that begins with an `inner` phrase, such as
  * `Left Circle`, names a section.
  * @param any gives the pattern for the phrases of one thing
  */
-export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'opening' | 'inner', Rule[]> {
+export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'opening' | 'inner', TypingRule[]> {
   const and = `\\s*[,+&/]\\s*|\\s+${any('and')}\\s+`
   const list = (item: string) => `\\s*(${item}(?:(?:${and})${item})*)`
   const itemsOf = (text: string) => text.toUpperCase().split(new RegExp(and, 'iu'))
@@ -70,12 +70,12 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
   ).map(any)
   const markInName = new RegExp(`\\s(?:${marks.join('|')}).*`, 'iu')
   /** `zone Cheap restricted view` may be a name, or a name and a mark. Quotation marks make it a name. */
-  function nameFor(topic: 'zoneName' | 'level', typed: string): Said {
+  function nameFor(topic: 'zoneName' | 'level', typed: string): ParsedRowDetails {
     const [, quoted] = /^["“„](.+)["”“]$/.exec(typed) ?? []
     const [mark] = (!quoted && markInName.exec(typed)) || []
     return mark ? { markInName: mark.trim() } : { [topic]: quoted ?? typed }
   }
-  const says = (name: keyof Vocabulary, said: Said): Rule => [any(name), () => said]
+  const says = (name: keyof Vocabulary, said: ParsedRowDetails): TypingRule => [any(name), () => said]
   return {
     opening: [
       says('oddLeft', { scheme: 'odd-left' }),
@@ -128,7 +128,7 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
   }
 }
 
-function spanOf(text: string): Span {
+function spanOf(text: string): NumberSpan {
   const [first = 0, last] = text.split(/\D+/).map(Number)
   return last === undefined ? { first } : { first, last }
 }
@@ -136,5 +136,5 @@ function spanOf(text: string): Span {
 const namedSpanOf = (text: string) => ({ row: text.replace(/\d.*/, ''), ...spanOf(text.replace(/^\D+/, '')) })
 
 /** Whether a row's or a seat's label is one of these numbers. */
-export const isAmong = (spans: readonly Span[], label: string): boolean =>
+export const isAmong = (spans: readonly NumberSpan[], label: string): boolean =>
   spans.some(({ first, last = first }) => (Number(label) - first) * (Number(label) - last) <= 0)

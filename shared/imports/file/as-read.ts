@@ -4,12 +4,12 @@ import { UnreadableFile } from '../../files/unreadable'
 import type { Catalogue } from '../../languages/index'
 import { ticketsMinor } from '../../orders/order'
 import { listedAtMost, type Verdicts } from '../contract'
-import { type Entries, type Entry, priceHeading } from '../entries'
-import type { Fate } from '../fates'
+import { type ImportEntries, type ImportEntry, priceHeading } from '../entries'
+import type { ImportOutcome } from '../fates'
 import { hasOtherPrice } from '../other-price'
 import type { VenueTerms } from '../venue-terms'
-import { type ProofRow, withTotals } from './outcome'
-import type { Question } from './questions'
+import { type ImportCheckRow, withTotals } from './outcome'
+import type { ImportQuestion } from './questions'
 import { shortened } from './reading'
 import type { Rejection } from './rejection'
 import { performanceOf, placeText } from './tickets/names'
@@ -17,14 +17,14 @@ import { dated } from './tickets/performances'
 
 /* How the page and the command word a trial. */
 
-type Words = Catalogue['importsText']
-type Money = (minor: number, currency: string) => string
+type ImportTexts = Catalogue['importsText']
+type MoneyFormatter = (minor: number, currency: string) => string
 
 const firstOf = (all: readonly string[], most = 12) =>
   [...all.slice(0, most), ...(all.length > most ? ['…'] : [])].join(', ')
 
 /** Each entry in one line, as it was understood. */
-export function linesOf(found: Entries, venue: VenueTerms, words: Words, money: Money): string[] {
+export function linesOf(found: ImportEntries, venue: VenueTerms, words: ImportTexts, money: MoneyFormatter): string[] {
   const { timeZone, currency } = venue
   const at = (instant: string) => localAt(Date.parse(instant), timeZone).replace('T', ' ')
   const until = (instant: string | undefined) => instant && `${words.fields.until} ${at(instant)}`
@@ -107,8 +107,8 @@ export function linesOf(found: Entries, venue: VenueTerms, words: Words, money: 
 }
 
 const pricesOf = (
-  { priceMinor, partPrices = [], otherPrices = [], currency }: Entry<'events'>,
-  money: Money,
+  { priceMinor, partPrices = [], otherPrices = [], currency }: ImportEntry<'events'>,
+  money: MoneyFormatter,
 ): string[] => [
   ...(priceMinor === undefined ? [] : [money(priceMinor, currency)]),
   ...[...partPrices, ...otherPrices].map(
@@ -118,8 +118,8 @@ const pricesOf = (
 
 /** Where several prices share one sum, each has its share. */
 function priceNamesOf(
-  { tickets, priceName: ofRow, isSumShared, currency }: Entry<'tickets'>,
-  money: Money,
+  { tickets, priceName: ofRow, isSumShared, currency }: ImportEntry<'tickets'>,
+  money: MoneyFormatter,
 ): string {
   const shares = new Map(
     tickets.flatMap(({ priceName = ofRow, priceMinor }) => (priceName ? [[priceName, priceMinor]] : [])),
@@ -129,19 +129,19 @@ function priceNamesOf(
     .join(', ')
 }
 
-interface Trial {
-  found: Entries
+interface ListImportPreview {
+  found: ImportEntries
   verdicts: Verdicts
   venue: VenueTerms
-  words: Words
-  money: Money
+  words: ImportTexts
+  money: MoneyFormatter
 }
 
 /** The first entries of one fate. Below each stands what the venue has now, if that reads differently. */
-export function linesWith(fate: Fate, { found, verdicts, venue, words, money }: Trial): string[] {
+export function linesWith(fate: ImportOutcome, { found, verdicts, venue, words, money }: ListImportPreview): string[] {
   const here = new Map(verdicts.here.map(record => [record.n, record]))
-  const lineOf = (entry: Entry) =>
-    linesOf({ ...found, entries: [entry] } as Entries, venue, words, money).join()
+  const lineOf = (entry: ImportEntry) =>
+    linesOf({ ...found, entries: [entry] } as ImportEntries, venue, words, money).join()
   return [...found.entries.entries()]
     .filter(([n]) => verdicts.fates[n] === fate)
     .slice(0, listedAtMost)
@@ -154,7 +154,7 @@ export function linesWith(fate: Fate, { found, verdicts, venue, words, money }: 
           ? pricesOf(entry, money)
           : []
       const said = fate === 'kept' ? entry : after
-      const timeOf = (entry: Entry, field: string) => {
+      const timeOf = (entry: ImportEntry, field: string) => {
         const at = 'production' in entry && (field === 'doors' || field === 'end') && entry[field]
         return at ? localAt(Date.parse(at), venue.timeZone).slice(11) : undefined
       }
@@ -191,36 +191,36 @@ const unshownFields = [
   'capacity',
 ] as const
 
-function differingFields(said: Entry, had: Entry) {
+function differingFields(said: ImportEntry, had: ImportEntry) {
   const [one, other] = [said, had] as Partial<Record<(typeof unshownFields)[number], unknown>>[]
   return unshownFields.filter(field => one?.[field] !== undefined && one[field] !== other?.[field])
 }
 
 /** The purposes for which the venue keeps its own answer, against the file's. */
-function outweighed(said: Entry, kept: Entry) {
+function outweighed(said: ImportEntry, kept: ImportEntry) {
   const [theirs, ours] = [said, kept].map(entry => ('consents' in entry ? entry.consents : undefined))
   return purposes.filter(purpose => theirs?.[purpose] && theirs[purpose].isGiven !== ours?.[purpose]?.isGiven)
 }
 
 /** What the names of a file's prices stand for. Empty if they are the venue's. */
-export function takenAsText({ takenAs }: Verdicts, words: Words): string {
+export function takenAsText({ takenAs }: Verdicts, words: ImportTexts): string {
   const pairs = Object.entries(takenAs).map(pair => pair.join(' → '))
   return pairs.length > 0 ? words.takenAs(firstOf(pairs, 40)) : ''
 }
 
-export function answerText({ id, labels }: Question, answer: string, words: Words): string {
+export function answerText({ id, labels }: ImportQuestion, answer: string, words: ImportTexts): string {
   const answers: Record<string, string> = words.questions[id].answers
   return labels[answer] ?? answers[answer] ?? answer
 }
 
-export const rejectionText = ({ reason, value, buyers = ['', ''] }: Rejection, words: Words): string =>
+export const rejectionText = ({ reason, value, buyers = ['', ''] }: Rejection, words: ImportTexts): string =>
   words.rejected[reason](value, buyers[0] || words.nobody, buyers[1] || words.nobody)
 
 /** The proof as a table under its headings. */
 export function proofTable(
-  rows: readonly ProofRow[],
+  rows: readonly ImportCheckRow[],
   words: Pick<Catalogue['exportText'], 'proof'>,
-  money: Money,
+  money: MoneyFormatter,
 ): string[][] {
   const hasChanges = rows.some(({ changedHere }) => changedHere.tickets > 0 || changedHere.minor !== 0)
   return [
@@ -238,5 +238,5 @@ export function proofTable(
 }
 
 /** Why a whole file was refused. */
-export const refusalIn = (error: unknown, words: Words): string =>
+export const refusalIn = (error: unknown, words: ImportTexts): string =>
   (error instanceof UnreadableFile && words.unreadable[error.reason]?.(error.figure)) || words.noList

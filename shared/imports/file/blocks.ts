@@ -1,4 +1,4 @@
-import type { Line } from '../../files/sheet'
+import type { SheetLine } from '../../files/sheet'
 
 /**
  * A report repeats its headings on each page, and a sheet may have a block with headings of its own for each show. This
@@ -6,8 +6,8 @@ import type { Line } from '../../files/sheet'
  */
 export function underAllHeadings(
   first: readonly string[],
-  lines: readonly Line[],
-): { headings: string[]; rows: Line[] } {
+  lines: readonly SheetLine[],
+): { headings: string[]; rows: SheetLine[] } {
   const headings = [...first]
   const known = new Set(first.filter(Boolean).map(heading => heading.toLowerCase()))
   function isHeadings(cells: readonly string[]): boolean {
@@ -46,23 +46,23 @@ export function underAllHeadings(
   return { headings, rows }
 }
 
-interface Lists {
+interface SheetBlocks {
   headings: string[]
-  titles: Line[]
-  rows: Line[]
+  titles: SheetLine[]
+  rows: SheetLine[]
 }
 
 /**
  * To save paper, a sheet may have two or three lists with the same headings side by side. This gives them one below the other,
  * each under its own titles.
  */
-export function oneBelowTheOther({ headings, titles, rows }: Lists): Lists {
+export function oneBelowTheOther({ headings, titles, rows }: SheetBlocks): SheetBlocks {
   const starts = headings.flatMap((heading, n) => (heading && heading === headings.find(Boolean) ? n : []))
   const cellsOf = (cells: readonly string[], n: number) => cells.slice(starts[n], starts[n + 1])
   const [first = [], ...others] = starts.map((_, n) => cellsOf(headings, n).filter(Boolean))
   if (first.length < 2 || others.length === 0 || others.some(other => other.join() !== first.join()))
     return { headings, titles, rows }
-  const partOf = (lines: readonly Line[], n: number) =>
+  const partOf = (lines: readonly SheetLine[], n: number) =>
     lines.map(line => ({ ...line, cells: cellsOf(line.cells, n) })).filter(({ cells }) => cells.some(Boolean))
   if (partOf(titles, 1).length > 0)
     return {

@@ -1,18 +1,18 @@
-import type { Kind } from '../entries'
+import type { ImportKind } from '../entries'
 import { flagIn, minorIn } from './cells'
-import { type Columns, isDay, isSum, type Match, samplesOf, wordsIn } from './column-looks'
+import { type ColumnSamples, isDay, isSum, type ColumnMapping, samplesOf, wordsIn } from './column-looks'
 import { isDate, isMonth, isPeriod, isWeekday, lastDayOf } from './dates'
-import { dateParts, type Field, paymentParts } from './fields'
+import { dateParts, type ImportField, paymentParts } from './fields'
 import { isPlainWay, stateIn } from './tickets/state'
 
 /* No list of whole headings is complete. So a field that the match still lacks is sought by a heading's words and its cells. */
 
-interface Sign<K extends Kind> {
-  field: Field<K>
+interface Sign<K extends ImportKind> {
+  field: ImportField<K>
   /** The field is sought only if no column is one of these. Otherwise, only if none is the field itself. */
-  unless?: Field<K>[]
+  unless?: ImportField<K>[]
   /** It is sought only beside this one. */
-  beside?: Field<K>
+  beside?: ImportField<K>
   /** That one must be the next column, or the one before. */
   isAdjacent?: true
   has: RegExp
@@ -54,7 +54,7 @@ const datePart: Sign<'events'> & Sign<'tickets'> = {
 }
 
 /** A column gets the first field that it fits. */
-const signs: { [K in Kind]: Sign<K>[] } = {
+const signs: { [K in ImportKind]: Sign<K>[] } = {
   customers: [
     {
       field: 'presenters',
@@ -239,14 +239,14 @@ const signs: { [K in Kind]: Sign<K>[] } = {
  * @param named the field of a heading. A column that has lost it does not get it again
  */
 export function matchByWords(
-  table: Columns,
-  kind: Kind,
-  match: Match,
-  named: (heading: string) => Field | undefined,
+  table: ColumnSamples,
+  kind: ImportKind,
+  match: ColumnMapping,
+  named: (heading: string) => ImportField | undefined,
 ): void {
   for (const { field, unless = [field], beside, isAdjacent, has, hasNot, fits } of signs[
     kind
-  ] as Sign<Kind>[])
+  ] as Sign<ImportKind>[])
     for (const [n, heading] of table.headings.entries()) {
       if (match[n] || unless.some(field => match.includes(field)) || (beside && !match.includes(beside))) continue
       if (isAdjacent && match[n - 1] !== beside && match[n + 1] !== beside) continue

@@ -1,22 +1,22 @@
 import { folded } from '../../base/folded'
 import { localAt } from '../../base/local-time'
-import type { Entry } from '../entries'
+import type { ImportEntry } from '../entries'
 import type { VenuePerformance } from '../venue-terms'
 import type { Reading } from './reading'
 import { areAlike } from './tickets/performances'
 
-type Listed = Entry<'events'>
-type Dated = Pick<Listed, 'name' | 'start'>
+type ImportedDate = ImportEntry<'events'>
+type NamedDate = Pick<ImportedDate, 'name' | 'start'>
 
 /**
  * Without an id, only the manager knows whether a performance that the venue lacks is one of the venue's with another
  * name, time or day. If she says so, the entry gets that one's `eventId`.
  */
-export function askAboutChanges(entries: readonly Listed[], reading: Reading): void {
+export function askAboutChanges(entries: readonly ImportedDate[], reading: Reading): void {
   const { performances, layouts, timeZone, nowMs } = reading.venue
-  const when = ({ start }: Dated) => localAt(Date.parse(start), timeZone).replace('T', ' ')
-  const keyOf = (date: Dated) => `${folded(date.name)} ${when(date)}`
-  const isAhead = ({ start }: Dated) => Date.parse(start) > nowMs
+  const when = ({ start }: NamedDate) => localAt(Date.parse(start), timeZone).replace('T', ' ')
+  const keyOf = (date: NamedDate) => `${folded(date.name)} ${when(date)}`
+  const isAhead = ({ start }: NamedDate) => Date.parse(start) > nowMs
   const [had, listed] = [new Set(performances.map(keyOf)), new Set(entries.map(keyOf))]
   const unlisted = performances.filter(performance => !listed.has(keyOf(performance)))
   let added = entries.filter(entry => !entry.oldId && !entry.isCancelled && !had.has(keyOf(entry)))
@@ -24,7 +24,7 @@ export function askAboutChanges(entries: readonly Listed[], reading: Reading): v
   /** Pairs each added performance with one that the file lacks. */
   function pair(
     id: 'other-name' | 'other-time' | 'other-day',
-    fits: (entry: Listed, own: VenuePerformance) => boolean,
+    fits: (entry: ImportedDate, own: VenuePerformance) => boolean,
   ) {
     added = added.filter(entry => {
       const at = unlisted.findIndex(candidate => fits(entry, candidate))
@@ -41,8 +41,8 @@ export function askAboutChanges(entries: readonly Listed[], reading: Reading): v
       return false
     })
   }
-  const isNamed = (entry: Listed, candidate: Dated) => folded(candidate.name) === folded(entry.name)
-  const hallOf = ({ plan, location = '' }: Listed) =>
+  const isNamed = (entry: ImportedDate, candidate: NamedDate) => folded(candidate.name) === folded(entry.name)
+  const hallOf = ({ plan, location = '' }: ImportedDate) =>
     layouts.find(layout => layout.plan.hallId === plan?.hallId)?.hall ?? location
   pair(
     'other-time',

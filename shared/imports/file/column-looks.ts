@@ -1,17 +1,17 @@
 import { folded, joined } from '../../base/folded'
-import type { Line } from '../../files/sheet'
+import type { SheetLine } from '../../files/sheet'
 import { dayIn, isDate, timeIn } from './dates'
-import type { Field } from './fields'
+import type { ImportField } from './fields'
 
 /* What a column's heading and its cells look like. */
 
 /** The field of each column; an empty text for one that is not read. */
-export type Match = (Field | '')[]
+export type ColumnMapping = (ImportField | '')[]
 
-export interface Columns {
+export interface ColumnSamples {
   headings: readonly string[]
-  rows: readonly Line[]
-  titles?: readonly Line[]
+  rows: readonly SheetLine[]
+  titles?: readonly SheetLine[]
 }
 
 /** Such as in `Price (pence)` or `price_cents`. */
@@ -66,7 +66,7 @@ export const replacedBy = (heading: string): string | undefined =>
 export const sampleRows = 200
 
 /** The first filled cells of a column. */
-export const samplesOf = ({ rows }: Columns, column: number): string[] =>
+export const samplesOf = ({ rows }: ColumnSamples, column: number): string[] =>
   rows.slice(0, sampleRows).flatMap(({ cells }) => cells[column] || [])
 
 export const isDay = (cell: string) =>
@@ -99,7 +99,7 @@ export const beginsWithTime = (cell: string) =>
     ))
 
 /** A title may say how long all gift cards hold, such as `valid for 12 months`. */
-export const periodIn = (titles: readonly Line[]): string | undefined =>
+export const periodIn = (titles: readonly SheetLine[]): string | undefined =>
   /\b(?:valid|expire|gültig)\D{1,10}(\d{1,2} (?:months|years?|monate|jahre?))\b/i.exec(
     titles.flatMap(({ cells }) => cells).join(' '),
   )?.[1]

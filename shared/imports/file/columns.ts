@@ -1,16 +1,16 @@
 import { folded } from '../../base/folded'
-import type { Line } from '../../files/sheet'
-import { type Kind, kinds } from '../entries'
+import type { SheetLine } from '../../files/sheet'
+import { type ImportKind, kinds } from '../entries'
 import { matchByWords } from './by-words'
 import {
   areCounts,
   beginsWithTime,
-  type Columns,
+  type ColumnSamples,
   isClock,
   isDay,
   isMailAddress,
   isMoney,
-  type Match,
+  type ColumnMapping,
   mostAre,
   plain,
   replacedBy,
@@ -19,7 +19,7 @@ import {
 } from './column-looks'
 import { isDate, isWeekday } from './dates'
 import {
-  type Field,
+  type ImportField,
   fieldsOf,
   headingsOf,
   neededFields,
@@ -36,7 +36,7 @@ import { matchDiscount, preferPricePaid, preferWholePayment } from './refined/ti
 import { refineTickets } from './refined/tickets'
 import { refineVouchers } from './refined/vouchers'
 
-export function fieldNamed(kind: Kind, heading: string): Field | undefined {
+export function fieldNamed(kind: ImportKind, heading: string): ImportField | undefined {
   const patterns: Record<string, RegExp> = headingsOf[kind]
   const text = heading.length < 80 && !heading.includes('@') ? plain(heading) : ''
   return fieldsOf(kind).find(field => patterns[field]?.test(text))
@@ -55,9 +55,9 @@ const replaceable: readonly string[] = [
   'location',
   'balance',
   'code',
-] satisfies Field[]
+] satisfies ImportField[]
 
-export function replacingField(kind: Kind, heading: string): Field | undefined {
+export function replacingField(kind: ImportKind, heading: string): ImportField | undefined {
   const field = fieldNamed(kind, replacedBy(heading) ?? '')
   return field && replaceable.includes(field) ? field : undefined
 }
@@ -70,7 +70,7 @@ export const knownHeadings = (cells: readonly string[]): number =>
   ).length
 
 /** What a column's cells look like, for the fields that can be told by that. */
-const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>> } = {
+const looks: { [K in ImportKind]?: Partial<Record<ImportField<K>, (cell: string) => boolean>> } = {
   customers: {
     email: isMailAddress,
     phone: cell => /^(\+|\(?0)[\d\s()/-]{7,}$/.test(cell) && /\D/.test(cell) && !isDay(cell),
@@ -80,8 +80,8 @@ const looks: { [K in Kind]?: Partial<Record<Field<K>, (cell: string) => boolean>
 }
 
 /** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
-export function matchOf(table: Columns, kind: Kind): Match {
-  const match: Match = table.headings.map(
+export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
+  const match: ColumnMapping = table.headings.map(
     heading => fieldNamed(kind, heading) ?? replacingField(kind, heading) ?? '',
   )
   const share = (column: number, fits: (cell: string) => boolean) => {
@@ -91,7 +91,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
   // `Performance` may be its name or its date.
   for (const [n, field] of match.entries())
     if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDate) > 0.6) match[n] = 'start'
-  for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [Field, (cell: string) => boolean][]) {
+  for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [ImportField, (cell: string) => boolean][]) {
     // `Address` may be the email's, and `Start` only a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (matched: string, n: number) =>
@@ -129,7 +129,7 @@ export function matchOf(table: Columns, kind: Kind): Match {
     ? (['firstName', 'lastName'] as const)
     : (['lastName', 'firstName'] as const)
   const [partAt, nameAt] = [match.indexOf(part), match.indexOf('name')]
-  const hasPart = ({ cells }: Line) =>
+  const hasPart = ({ cells }: SheetLine) =>
     cells[partAt] && folded(cells[nameAt] ?? '').includes(folded(cells[partAt]))
   if (partAt >= 0 && nameAt >= 0 && !match.includes(otherPart) && !table.rows.some(hasPart))
     match[nameAt] = otherPart
@@ -137,14 +137,14 @@ export function matchOf(table: Columns, kind: Kind): Match {
 }
 
 /** The first field of each group that the match lacks. */
-export const missingFields = (kind: Kind, match: Match): Field[] =>
+export const missingFields = (kind: ImportKind, match: ColumnMapping): ImportField[] =>
   neededFields[kind].flatMap(group => (group.some(field => match.includes(field)) ? [] : (group[0] ?? [])))
 
-export const systemOf = ({ headings }: Columns): string | undefined =>
+export const systemOf = ({ headings }: ColumnSamples): string | undefined =>
   Object.entries(systems).find(([, sign]) => headings.some(heading => sign.test(plain(heading))))?.[0]
 
 /** What a file is a list of. Seats are recognised, so that they do not pass for something else. */
-export function kindOf(table: Columns): Kind | 'plan' | undefined {
+export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
   const count = (pattern: RegExp) => table.headings.filter(heading => pattern.test(plain(heading))).length
   const [best] = kinds
     .filter(kind => kind !== 'tickets')
@@ -162,7 +162,7 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
   const isOrdered = (['order', 'event', 'start'] as const).every(field => sold.includes(field))
   if (codes && !sold.includes('seat') && !isOrdered && codes > 0.8 * Math.min(table.rows.length, sampleRows))
     return best.kind
-  const has = (...fields: Field<'tickets'>[]) => fields.some(field => sold.includes(field))
+  const has = (...fields: ImportField<'tickets'>[]) => fields.some(field => sold.includes(field))
   // In a programme, `Seats` is how many there are.
   const hasCapacity = best?.kind === 'events' && best.match[sold.indexOf('seat')] === 'capacity'
   if (
@@ -199,7 +199,7 @@ export function kindOf(table: Columns): Kind | 'plan' | undefined {
 }
 
 /** Whether most rows have the performance of another name, as in a list of guests and unlike in a programme. */
-function sharesPerformances({ rows }: Columns, sold: Match): boolean {
+function sharesPerformances({ rows }: ColumnSamples, sold: ColumnMapping): boolean {
   const distinct = (...fields: string[]) =>
     new Set(
       rows
@@ -212,7 +212,7 @@ function sharesPerformances({ rows }: Columns, sold: Match): boolean {
 }
 
 /** A gift card's list names its owners too, so a balance outweighs the columns of a customer. */
-function signsOf(table: Columns, kind: Kind, match: Match): number {
+function signsOf(table: ColumnSamples, kind: ImportKind, match: ColumnMapping): number {
   const { headings } = table
   const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
   const isDiscount =
@@ -240,10 +240,10 @@ function signsOf(table: Columns, kind: Kind, match: Match): number {
 }
 
 /** The filled columns that are not read. One that `tells` may change what its rows mean. */
-export function unreadColumns({ headings, rows }: Columns, match: Match) {
+export function unreadColumns({ headings, rows }: ColumnSamples, match: ColumnMapping) {
   return match.flatMap((field, n) => {
     const first = match.indexOf(field)
-    const isPassedOver = ({ cells }: Line) =>
+    const isPassedOver = ({ cells }: SheetLine) =>
       cells[n] &&
       (!field || (singleFields.includes(field) && first < n && cells[first] && cells[first] !== cells[n]))
     const heading = headings[n] || `${n + 1}`

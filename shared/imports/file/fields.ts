@@ -1,4 +1,4 @@
-import type { Kind } from '../entries'
+import type { ImportKind } from '../entries'
 
 const customerNumber = '((cust(omer)?|client|patron|kunden?|kd)(id|no|nr|number|nummer|ref)|contactid)'
 
@@ -184,14 +184,14 @@ export const headingsOf = {
     until: /^(expir(y|es|ation)(date|on|at)?|(valid)?(until|to)|end(s|date)?|gultigbis|ablauf(datum)?)$/,
     status: /^(status|state)$/,
   },
-} satisfies Record<Kind, Record<string, RegExp>>
+} satisfies Record<ImportKind, Record<string, RegExp>>
 
-export type Field<K extends Kind = Kind> = K extends Kind ? keyof (typeof headingsOf)[K] & string : never
+export type ImportField<K extends ImportKind = ImportKind> = K extends ImportKind ? keyof (typeof headingsOf)[K] & string : never
 
-export const fieldsOf = <K extends Kind>(kind: K) => Object.keys(headingsOf[kind]) as Field<K>[]
+export const fieldsOf = <K extends ImportKind>(kind: K) => Object.keys(headingsOf[kind]) as ImportField<K>[]
 
 /** Each kind needs one field of each of these groups. */
-export const neededFields: { [K in Kind]: Field<K>[][] } = {
+export const neededFields: { [K in ImportKind]: ImportField<K>[][] } = {
   customers: [['name', 'lastName', 'firstName', 'company', 'email']],
   events: [['name', 'production'], ['start']],
   tickets: [['barcode', 'order', 'seat', 'quantity', 'name', 'lastName']],
@@ -239,7 +239,7 @@ export const tellingHeadings =
   /redeem|used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^(\d\w\w|first|second)use|^use\d|^matinee$|^(date|datum)\d|^(further|other|weitere)(dates|termine)/
 
 /** Of several columns for one of these fields, only the first that is filled is read. */
-export const singleFields: readonly Field[] = [
+export const singleFields: readonly ImportField[] = [
   'name',
   'event',
   'start',

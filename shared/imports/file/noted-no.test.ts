@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { purposes } from '../../customers/profile'
 import { venue } from '../../testing/list-sheets'
 import { refusedInNotes } from './noted-no'
-import type { Answers } from './questions'
+import type { ImportAnswers } from './questions'
 import { Reading } from './reading'
 
-const refused = (note: string, answers: Answers = {}) =>
+const refused = (note: string, answers: ImportAnswers = {}) =>
   refusedInNotes([note], 'Ida', new Reading({ ...venue, nowMs: 0 }, 'file', answers))
 
 it.each([

@@ -1,5 +1,5 @@
 import { folded } from '../../base/folded'
-import { type Purpose, purposes } from '../../customers/profile'
+import { type ConsentPurpose, purposes } from '../../customers/profile'
 import { type Reading, shortened } from './reading'
 
 export const hasDied =
@@ -19,7 +19,7 @@ const noRefusal =
   /\b(never|not) (unsubscribed|opted out)\b|\b(call|calls|phone|ring|contact) (before|after|between|during|at work)\b/g
 
 /** What a note's words refuse. */
-const refusals: [RegExp, readonly Purpose[]][] = [
+const refusals: [RegExp, readonly ConsentPurpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
   [
     /\b(dnc|do not use|erasure|(withdrew|withdrawn|withdraws) consent|consent withdrawn|(asked|wants) to be (removed|deleted|forgotten)|(delete|erase|remove) (\w+ )?(data|details|record))\b/,
@@ -49,7 +49,7 @@ const refusals: [RegExp, readonly Purpose[]][] = [
 ]
 
 /** The purposes that a customer's notes say no to. The manager is asked, and one by one where a death may be another person's. */
-export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): Purpose[] {
+export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): ConsentPurpose[] {
   return notes.flatMap(note => {
     const text = folded(note.replace('†', ' deceased ')).replace(noRefusal, '')
     const isDeath = hasDied.test(text)

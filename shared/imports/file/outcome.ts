@@ -1,7 +1,7 @@
 import { sum } from '../../orders/worth'
 import type { Verdicts } from '../contract'
-import type { Entry } from '../entries'
-import { comesIn, type Fate } from '../fates'
+import type { ImportEntry } from '../entries'
+import { comesIn, type ImportOutcome } from '../fates'
 import type { VenueTerms } from '../venue-terms'
 import { Rejection } from './rejection'
 import { performanceOf, placeText } from './tickets/names'
@@ -50,7 +50,7 @@ export function unlistedOf(
   )
 }
 
-const worthOf = ({ tickets, state }: Entry<'tickets'>) =>
+const worthOf = ({ tickets, state }: ImportEntry<'tickets'>) =>
   state === 'cancelled' ? 0 : sum(tickets.map(ticket => ticket.priceMinor))
 
 /** What the valid tickets or gift cards are worth, by currency. */
@@ -70,23 +70,23 @@ export function totalOf({ found }: Understood, { fates }: Verdicts): Record<stri
   return total
 }
 
-interface Tally {
+interface TicketTally {
   tickets: number
   minor: number
 }
 
-const tallyOf = (prices: readonly number[]): Tally => ({ tickets: prices.length, minor: sum(prices) })
+const tallyOf = (prices: readonly number[]): TicketTally => ({ tickets: prices.length, minor: sum(prices) })
 
-type Column = 'old' | 'new' | 'changedHere'
+type ComparisonColumn = 'old' | 'new' | 'changedHere'
 
 /** One performance's tickets in the file, and those of them that the venue has. */
-export interface ProofRow {
+export interface ImportCheckRow {
   performance: string
   currency: string
-  old: Tally
-  new: Tally
+  old: TicketTally
+  new: TicketTally
   /** Of those that the venue lacks, the ones that it has exchanged or refunded. */
-  changedHere: Tally
+  changedHere: TicketTally
 }
 
 /** @param isHad whether a fate counts for the venue. Before an import, those that will be written do. */
@@ -94,13 +94,13 @@ export function proofOf(
   { found, rejected }: Understood,
   { fates, here }: Verdicts,
   venue: VenueTerms,
-  isHad: (fate: Fate) => boolean,
-): ProofRow[] {
-  const rows = new Map<string, ProofRow>()
+  isHad: (fate: ImportOutcome) => boolean,
+): ImportCheckRow[] {
+  const rows = new Map<string, ImportCheckRow>()
   function add(
-    { performance, currency }: Pick<ProofRow, 'performance' | 'currency'>,
-    column: Column,
-    more: Tally,
+    { performance, currency }: Pick<ImportCheckRow, 'performance' | 'currency'>,
+    column: ComparisonColumn,
+    more: TicketTally,
   ) {
     const key = `${performance.slice(-16)} ${performance} ${currency}`
     const row = rows.get(key) ?? {
@@ -138,11 +138,11 @@ export function proofOf(
 }
 
 /** The rows, and below them the sum of each currency. */
-export function withTotals(rows: readonly ProofRow[], name: string): ProofRow[] {
+export function withTotals(rows: readonly ImportCheckRow[], name: string): ImportCheckRow[] {
   const currencies = rows.length > 1 ? [...new Set(rows.map(row => row.currency))] : []
   const totals = currencies.map(currency => {
     const those = rows.filter(row => row.currency === currency)
-    const of = (column: Column): Tally => ({
+    const of = (column: ComparisonColumn): TicketTally => ({
       tickets: sum(those.map(row => row[column].tickets)),
       minor: sum(those.map(row => row[column].minor)),
     })

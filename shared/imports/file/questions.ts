@@ -133,10 +133,10 @@ export const answersTo = {
   row: ['none', 'free'],
   'no-seat': ['note', 'free'],
 } as const
-export type QuestionId = keyof typeof answersTo
-export type AnswerTo<Id extends QuestionId> = (typeof answersTo)[Id][number]
+export type ImportQuestionId = keyof typeof answersTo
+export type ImportAnswerTo<Id extends ImportQuestionId> = (typeof answersTo)[Id][number]
 
-export const namesTheVenue: readonly QuestionId[] = [
+export const namesTheVenue: readonly ImportQuestionId[] = [
   'hall',
   'seller',
   'performance',
@@ -146,7 +146,7 @@ export const namesTheVenue: readonly QuestionId[] = [
 ]
 
 /** These have no usual answer: nothing is written until somebody gives one. */
-export const mustBeAnswered: readonly QuestionId[] = [
+export const mustBeAnswered: readonly ImportQuestionId[] = [
   'date-order',
   'sums',
   'plain-discount',
@@ -184,7 +184,7 @@ export const mustBeAnswered: readonly QuestionId[] = [
 ]
 
 /** No answer to these makes a rejected row readable. */
-export const ofWhatComes: readonly QuestionId[] = [
+export const ofWhatComes: readonly ImportQuestionId[] = [
   'cancelled',
   'unpaid',
   'undated',
@@ -199,7 +199,7 @@ export const ofWhatComes: readonly QuestionId[] = [
 ]
 
 /** A row may have the same word in two columns, several seats in one section, or two notes. These count it once. */
-export const countsRows: readonly QuestionId[] = [
+export const countsRows: readonly ImportQuestionId[] = [
   'status',
   'area',
   'sold-no-year',
@@ -209,14 +209,14 @@ export const countsRows: readonly QuestionId[] = [
 ]
 
 /** The answer to such a question says nothing about one of its kind that is about something. */
-export const areApart: readonly QuestionId[] = ['early-time', 'unticked', 'ended']
+export const areApart: readonly ImportQuestionId[] = ['early-time', 'unticked', 'ended']
 
 /** The answers that somebody has chosen, by the keys of their questions. */
-export type Answers = Partial<Record<string, string>>
+export type ImportAnswers = Partial<Record<string, string>>
 
 /** One question covers all rows that it concerns. */
-export interface Question {
-  id: QuestionId
+export interface ImportQuestion {
+  id: ImportQuestionId
   /** Such as `ended` or `hall:main-house`. */
   key: string
   about?: string | undefined
@@ -232,7 +232,7 @@ export interface Question {
 }
 
 /** Such a question can keep rows out, so the trial has it above them. It stays there when it is answered. */
-export const isPressing = ({ id }: Question) =>
+export const isPressing = ({ id }: ImportQuestion) =>
   [
     ...mustBeAnswered,
     'performance',

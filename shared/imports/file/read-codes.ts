@@ -1,6 +1,6 @@
 import { folded, joined } from '../../base/folded'
 import { shortestScan } from '../../codes/shortest-scan'
-import type { Entry } from '../entries'
+import type { ImportEntry } from '../entries'
 import { inFigures, isQueried, minorIn, withoutMinus } from './cells'
 import { endOf, noEnd } from './code-end'
 import { isDate } from './dates'
@@ -8,7 +8,7 @@ import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes, remarksAmong, severalAmong } from './printed-codes'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
-import type { Reader, Row } from './row'
+import type { RowReader, Row } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
@@ -103,7 +103,7 @@ function withCodes<R extends CodeRow, Rest extends CodeStatus>(
   }
 }
 
-export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
+export const giftCardReader: RowReader<'gift-cards', ImportEntry<'gift-cards'>> = {
   dates: ['until', 'issuedAt'],
   sums: ['balance', 'value'],
   begin(reading, column, rows) {
@@ -124,7 +124,7 @@ export const giftCardReader: Reader<'gift-cards', Entry<'gift-cards'>> = {
   },
 }
 
-export const voucherReader: Reader<'vouchers', Entry<'vouchers'>> = {
+export const voucherReader: RowReader<'vouchers', ImportEntry<'vouchers'>> = {
   dates: ['from', 'until'],
   begin: (reading, _, rows) =>
     withCodes(reading, rows, (row: Row<'vouchers'>, code) => {
@@ -173,7 +173,7 @@ const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
 /** Whether a voucher's name or note limits it, as a production's name does, or makes its sum one for each ticket. */
-function saysMoreThan(discount: Entry<'vouchers'>['discount'], name: string, { venue }: Reading): boolean {
+function saysMoreThan(discount: ImportEntry<'vouchers'>['discount'], name: string, { venue }: Reading): boolean {
   const { kind } = discount
   if (kind === 'percentage' && discount.basisPoints === 10_000 && /^free( entry| admission)?$/i.test(name))
     return false
@@ -226,7 +226,7 @@ function usesOf(row: Row<'vouchers'>, most: number): number {
   return row.isMarked('uses') ? most : 0
 }
 
-function discountIn(row: Row<'vouchers'>, reading: Reading): Entry<'vouchers'>['discount'] {
+function discountIn(row: Row<'vouchers'>, reading: Reading): ImportEntry<'vouchers'>['discount'] {
   const { currency } = reading.venue
   const field = (['percent', 'setPrice', 'discount'] as const).find(field => row.text(field))
   const cell = field && inFigures(row.text(field) ?? '')

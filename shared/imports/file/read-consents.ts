@@ -1,6 +1,6 @@
 import { folded, joined } from '../../base/folded'
-import { type Purpose, purposes } from '../../customers/profile'
-import type { Entry } from '../entries'
+import { type ConsentPurpose, purposes } from '../../customers/profile'
+import type { ImportEntry } from '../entries'
 import { flagIn, isQueried } from './cells'
 import { lastDayOf } from './dates'
 import { headingsOf } from './fields'
@@ -9,8 +9,8 @@ import { type Reading, shortened } from './reading'
 import { Rejection } from './rejection'
 import type { Row } from './row'
 
-type Customer = Entry<'customers'>
-type CustomerRow = Row<'customers'>
+type ConsentingCustomer = ImportEntry<'customers'>
+type ConsentRow = Row<'customers'>
 
 export const sourceAtMost = 40
 
@@ -39,7 +39,7 @@ const refusedBy = {
 } as const
 
 /** A date in the future would outweigh every answer that the customer gives until then. */
-function dateOfAnswer(row: CustomerRow, cell: string, reading: Reading): string | undefined {
+function dateOfAnswer(row: ConsentRow, cell: string, reading: Reading): string | undefined {
   const { venue } = reading
   if (/^(19|20)\d\d$/.test(cell) || lastDayOf(cell)) return void reading.ask('no-day', cell)
   const at = row.instant(cell, '00:00')
@@ -47,7 +47,7 @@ function dateOfAnswer(row: CustomerRow, cell: string, reading: Reading): string 
   return at
 }
 
-const wordsForWays: [Purpose | 'text', RegExp][] = [
+const wordsForWays: [ConsentPurpose | 'text', RegExp][] = [
   ['newsletter', /\b(e ?mails?|e? ?newsletters?|both)\b/],
   ['post', /\b(post(al)?|letters?|brochures?|brief|both)\b/],
   ['telephone', /\b((tele)?phone|calls?|tel(efon)?)\b/],
@@ -81,8 +81,8 @@ function answerIn(cell: string): ReturnType<typeof flagIn> {
   return flagIn(cell) ?? (holds ? said : /^none$/i.test(cell) ? 'no' : undefined)
 }
 
-export function consentsIn(row: CustomerRow, reading: Reading, name: string): Customer['consents'] {
-  const consents: NonNullable<Customer['consents']> = {}
+export function consentsIn(row: ConsentRow, reading: Reading, name: string): ConsentingCustomer['consents'] {
+  const consents: NonNullable<ConsentingCustomer['consents']> = {}
   // A state says no in the words of those columns' headings, such as `Deceased`.
   const status = joined(row.text('status') ?? '')
   const dates = new Map<string, string | undefined>()
@@ -110,7 +110,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
   const isNoByState =
     isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
   /** A date or a source whose heading names no way is that of all answers in its row. */
-  const cellsOf = (purpose: Purpose, part: 'At' | 'Source') =>
+  const cellsOf = (purpose: ConsentPurpose, part: 'At' | 'Source') =>
     row.text(`${purpose}${part}`)
       ? row.all(`${purpose}${part}`)
       : row
@@ -120,7 +120,7 @@ export function consentsIn(row: CustomerRow, reading: Reading, name: string): Cu
   const isOfAllWays = !/mail|news/i.test(row.headed('newsletter')[0]?.heading ?? '')
   const [optedOut, ...further] = row.all('isOptedOut')
   const onlyOutOf = further.length === 0 ? waysIn(optedOut) : undefined
-  function answerTo(purpose: Purpose) {
+  function answerTo(purpose: ConsentPurpose) {
     if (ways && (purpose === 'newsletter' || !row.has(purpose)))
       return (
         ways.includes(purpose) ||

@@ -5,16 +5,16 @@ import { townLine } from '../../base/postal-address'
 import { purposes } from '../../customers/profile'
 import { personKey } from '../../customers/surname'
 import { addressMark } from '../address-mark'
-import type { Entry } from '../entries'
+import type { ImportEntry } from '../entries'
 import { flagIn, isSpoiled } from './cells'
 import { hasDied } from './noted-no'
 import { consentsIn, sourceAtMost } from './read-consents'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
-import type { Reader, Row } from './row'
+import type { RowReader, Row } from './row'
 
-type Customer = Entry<'customers'>
-type CustomerRow = Row<'customers'>
+type ParsedCustomer = ImportEntry<'customers'>
+type CustomerFileRow = Row<'customers'>
 
 const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deutsch)\b/ }
 
@@ -23,11 +23,11 @@ const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+|(no-?e?-?mail|no
 /** Such as `Ava Ames <ava@example.org>`, as a mail program writes it. */
 const withAddress = /^"?([^@<>"]*?\p{L}[^@<>"]*?)"? ?[<(]([^\s<>()]+@[^\s<>()]+)[>)];?$/u
 
-export const customerReader: Reader<'customers', Customer> = {
+export const customerReader: RowReader<'customers', ParsedCustomer> = {
   dates: ['leftAt', ...purposes.map(purpose => `${purpose}At` as const)],
   begin(reading) {
     /** The people so far, by their address or number and their name. */
-    const people = new Map<string, Customer>()
+    const people = new Map<string, ParsedCustomer>()
     const owned = new Set<string>()
     const namesakes = new Map<string, number>()
     return row => {
@@ -58,7 +58,7 @@ export const customerReader: Reader<'customers', Customer> = {
 }
 
 /** The first row gets what it lacks, and other details in its notes. Of two answers the later counts, or else the no. */
-function joinInto(first: Customer, { consents, email: _, ...more }: Customer): void {
+function joinInto(first: ParsedCustomer, { consents, email: _, ...more }: ParsedCustomer): void {
   const others = [
     first.phone && more.phone && nationalNumber(first.phone) !== nationalNumber(more.phone) && more.phone,
     first.address &&
@@ -68,7 +68,7 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
   ]
   const lines = [first.notes, more.notes, ...others].flatMap(note => (note ? note.split('\n') : []))
   if (lines.length > 0) first.notes = [...new Set(lines)].join('\n').slice(0, 2_000)
-  const lacking = Object.entries(more).filter(([field]) => first[field as keyof Customer] === undefined)
+  const lacking = Object.entries(more).filter(([field]) => first[field as keyof ParsedCustomer] === undefined)
   Object.assign(first, Object.fromEntries(lacking))
   for (const purpose of purposes) {
     const [had, next] = [first.consents?.[purpose], consents?.[purpose]]
@@ -78,7 +78,7 @@ function joinInto(first: Customer, { consents, email: _, ...more }: Customer): v
 }
 
 /** @param isBuyer the row is an order's, and so are its notes and its state */
-export function customerIn(row: CustomerRow, reading: Reading, isBuyer = false): Customer {
+export function customerIn(row: CustomerFileRow, reading: Reading, isBuyer = false): ParsedCustomer {
   const contacts = [
     ...row.all('email'),
     ...row.all('name').flatMap(cell => withAddress.exec(cell)?.[2] ?? []),
@@ -155,13 +155,13 @@ const withZero = (number: string, reading: Reading) =>
     ? `0${number}`
     : number
 
-export function nameIn(row: CustomerRow): string | undefined {
+export function nameIn(row: CustomerFileRow): string | undefined {
   const parts = (['firstName', 'middleName', 'lastName'] as const).flatMap(field => row.text(field) ?? [])
   const name = row.text('name') ?? (parts.join(' ') || row.text('company'))
   return withAddress.exec(name ?? row.text('email') ?? '')?.[1] ?? name
 }
 
-function addressIn(row: CustomerRow, { country }: Reading): string | undefined {
+function addressIn(row: CustomerFileRow, { country }: Reading): string | undefined {
   const [city = '', postalCode] = [row.text('city'), row.text('postalCode')]
   const town = city || postalCode ? townLine({ city, postalCode }, country) : ''
   const [street, ...more] = row.all('address')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { plan, read, venue } from '../../testing/list-sheets'
-import type { Entries } from '../entries'
+import type { ImportEntries } from '../entries'
 import { csvOf } from './write'
 
 it('reads a calendar with its repetitions, and finds the hall by its name', () => {
@@ -94,7 +94,7 @@ it('takes a word in a name for a cancellation, and a column of names without a h
 
 it('reads a further price that it has written, and takes a note for a no beside a dated yes', () => {
   const [show] = read('Event,Date,Price,Under 16s\nCats,2027-03-05 19:30,18,9\n').entries
-  expect(read(csvOf({ kind: 'events', entries: [show] } as Entries, venue)).entries).toMatchObject([
+  expect(read(csvOf({ kind: 'events', entries: [show] } as ImportEntries, venue)).entries).toMatchObject([
     { otherPrices: [{ name: 'Under 16s', priceMinor: 9_00 }] },
   ])
   const noted =

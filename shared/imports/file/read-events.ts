@@ -1,13 +1,13 @@
 import { folded, joined } from '../../base/folded'
 import { localAt } from '../../base/local-time'
-import type { Entry } from '../entries'
+import type { ImportEntry } from '../entries'
 import type { VenueLayout } from '../venue-terms'
 import { askAboutChanges } from './changed-dates'
 import { hasTime, isDate, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
-import type { Reader, Row } from './row'
+import type { RowReader, Row } from './row'
 
 const dayMs = 86_400_000
 const descriptionAtMost = 4_000
@@ -31,7 +31,7 @@ const layoutKey = ({ plan }: VenueLayout): string => `${plan.hallId}/${plan.layo
 
 const dateKey = (name: string, { start }: { start: string }) => `${Date.parse(start)} ${folded(name)}`
 
-export const eventReader: Reader<'events', Entry<'events'>> = {
+export const eventReader: RowReader<'events', ImportEntry<'events'>> = {
   dates: ['start', 'end', 'doors'],
   begin(reading, _, rows) {
     const seen = new Set<string>()
@@ -57,9 +57,9 @@ export const eventReader: Reader<'events', Entry<'events'>> = {
     function read(
       row: Row<'events'>,
       title: string,
-      times: Times,
+      times: ParsedEventTimes,
       oldId: string | undefined,
-    ): Entry<'events'> | undefined {
+    ): ImportEntry<'events'> | undefined {
       const name = title.replace(calledOff, '') || title
       const shown = `${name}, ${localAt(Date.parse(times.start), reading.venue.timeZone).replace('T', ' ')}`
       const status = joined(row.text('status') ?? '')
@@ -138,10 +138,10 @@ function nameIn(row: Row<'events'>): string | undefined {
   return occasion.test(folded(name)) ? `${production} (${name})` : name
 }
 
-type Times = ReturnType<typeof timesIn>
+type ParsedEventTimes = ReturnType<typeof timesIn>
 
 /** A row's times, or those of each day of its run. */
-function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
+function datesIn(row: Row<'events'>, name: string, reading: Reading): ParsedEventTimes[] {
   const times = timesIn(row, reading)
   const days = Math.ceil((Date.parse(times.end ?? times.start) - Date.parse(times.start)) / dayMs)
   const isRun = days > 1 && (!hasTime(endIn(row) ?? '') || row.all('end').length > 1)
@@ -161,11 +161,11 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): Times[] {
 }
 
 /** Those of a run's dates that are on the row's weekdays, such as `Fri, Sat` or `not Thu`. */
-function onWeekdays(row: Row<'events'>, dates: Times[], reading: Reading): Times[] {
+function onWeekdays(row: Row<'events'>, dates: ParsedEventTimes[], reading: Reading): ParsedEventTimes[] {
   const { venue } = reading
   const cell = row.text('weekdays')
   if (!cell) return dates
-  const dayOf = ({ start }: Times) => new Date(`${localAt(Date.parse(start), venue.timeZone)}Z`).getUTCDay()
+  const dayOf = ({ start }: ParsedEventTimes) => new Date(`${localAt(Date.parse(start), venue.timeZone)}Z`).getUTCDay()
   const rules = cell.split('; ').map(rule => {
     const [, not, named = ''] = /^(not )?(.*)/i.exec(rule) ?? []
     return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\b(?:and|or)\b) ?/).flatMap(weekdaysIn) }

@@ -1,12 +1,12 @@
 import { joined } from '../../base/folded'
-import type { Entry } from '../entries'
+import type { ImportEntry } from '../entries'
 import type { VenueLayout } from '../venue-terms'
 import { minorIn } from './cells'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
 import type { Row } from './row'
 
-type Prices = Pick<Entry<'events'>, 'priceMinor' | 'partPrices' | 'otherPrices'>
+type EventPrices = Pick<ImportEntry<'events'>, 'priceMinor' | 'partPrices' | 'otherPrices'>
 
 /** A performance's prices. It gets none unless each place of its plan has one. */
 export function pricesIn(
@@ -14,7 +14,7 @@ export function pricesIn(
   currency: string,
   layout: VenueLayout | undefined,
   reading: Reading,
-): Prices {
+): EventPrices {
   const { priceMinor, further } = pricesOfAll(row, currency, reading)
   // The trial has named the price that it cannot read.
   if (!further) return {}

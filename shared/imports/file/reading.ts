@@ -1,19 +1,19 @@
 import { countryOfTimeZone } from '../../base/countries'
 import type { VenueTerms } from '../venue-terms'
 import {
-  type Answers,
-  type AnswerTo,
+  type ImportAnswers,
+  type ImportAnswerTo,
   answersTo,
   areApart,
   countsRows,
   mustBeAnswered,
   ofWhatComes,
-  type Question,
-  type QuestionId,
+  type ImportQuestion,
+  type ImportQuestionId,
 } from './questions'
 import type { Rejection } from './rejection'
 
-const examplesAtMost = (id: QuestionId) =>
+const examplesAtMost = (id: ImportQuestionId) =>
   /-(columns|notes)$|^refunded-sum$|^noted-no$|^named-limit$/.test(id) ? 40 : 5
 
 export const shortened = (text: string) =>
@@ -21,7 +21,7 @@ export const shortened = (text: string) =>
 
 /** One pass through a file. It gives out the answers, and notes each question. */
 export class Reading {
-  readonly questions = new Map<string, Question>()
+  readonly questions = new Map<string, ImportQuestion>()
   /** The venue's. */
   readonly country: string
 
@@ -29,7 +29,7 @@ export class Reading {
     readonly venue: VenueTerms & { nowMs: number },
     /** The system that wrote the file, or else the file's name. */
     readonly origin: string,
-    private readonly given: Answers,
+    private readonly given: ImportAnswers,
   ) {
     this.country = countryOfTimeZone(venue.timeZone)
   }
@@ -41,7 +41,7 @@ export class Reading {
   /** A line may have become several rows. These reasons reject it only if none of them comes in. */
   readonly ifAllFail = new Map<number, Rejection>()
   private readonly lastLines = new Map<string, number>()
-  private readonly askedOfLines: { line: number; question: Question; shown: string }[] = []
+  private readonly askedOfLines: { line: number; question: ImportQuestion; shown: string }[] = []
 
   /** These lines cannot come in, so the questions about what will come do not count them. */
   forget(lines: ReadonlySet<number>): void {
@@ -56,19 +56,19 @@ export class Reading {
   }
 
   /** Whether somebody has answered a question, which may not have come up. */
-  isAnswered = (id: QuestionId): boolean => this.given[id] !== undefined
+  isAnswered = (id: ImportQuestionId): boolean => this.given[id] !== undefined
 
   /** Whether somebody has given this answer. */
-  isAnsweredWith = <Id extends QuestionId>(id: Id, answer: AnswerTo<Id>): boolean => this.given[id] === answer
+  isAnsweredWith = <Id extends ImportQuestionId>(id: Id, answer: ImportAnswerTo<Id>): boolean => this.given[id] === answer
 
   /** Notes that a question concerns one more thing. */
-  ask<Id extends QuestionId>(id: Id, example: string): AnswerTo<Id> {
-    return this.askAbout(id, example, {}).answer as AnswerTo<Id>
+  ask<Id extends ImportQuestionId>(id: Id, example: string): ImportAnswerTo<Id> {
+    return this.askAbout(id, example, {}).answer as ImportAnswerTo<Id>
   }
 
   /** As `ask`, where each value has a question of its own. `named` gives its further answers with their words. */
   askAbout(
-    id: QuestionId,
+    id: ImportQuestionId,
     example: string,
     {
       about,
@@ -84,7 +84,7 @@ export class Reading {
       /** The file speaks against the usual answer, so somebody must give one. */
       isInDoubt?: boolean
     },
-  ): Question {
+  ): ImportQuestion {
     const key = about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
     const given = this.given[key] ?? (areApart.includes(id) ? undefined : this.given[id])
     let question = this.questions.get(key)

@@ -1,6 +1,6 @@
 import type { RefusedEntry } from '../contract'
 
-export type RejectionReason =
+export type ImportRejectionReason =
   | 'cut'
   | 'more-cells'
   | 'no-name'
@@ -50,7 +50,7 @@ export class Rejection {
   /** Its buyer, and whoever else has its place or barcode. */
   buyers?: [own: string, other: string]
   constructor(
-    readonly reason: RejectionReason,
+    readonly reason: ImportRejectionReason,
     readonly value = '',
   ) {}
 }

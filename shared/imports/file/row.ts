@@ -1,9 +1,9 @@
 import { localAt } from '../../base/local-time'
 import { sum } from '../../orders/worth'
-import type { Kind } from '../entries'
+import type { ImportKind } from '../entries'
 import { currencyIn, flagIn, isCancellation, isMark, minorIn, partyIn, withoutMinus } from './cells'
 import { type DateOrder, dayIn, fitsWeekday, hasTime, instantIn, withYear } from './dates'
-import type { Field } from './fields'
+import type { ImportField } from './fields'
 import { type Reading, shortened } from './reading'
 import { Rejection } from './rejection'
 
@@ -11,7 +11,7 @@ import { Rejection } from './rejection'
 const recentMs = 31 * 86_400_000
 
 /** One row by its fields. A value that cannot be read throws a `Rejection`; an empty one is undefined. */
-export class Row<K extends Kind> {
+export class Row<K extends ImportKind> {
   constructor(
     private readonly cells: readonly string[],
     private readonly headings: readonly string[],
@@ -24,25 +24,25 @@ export class Row<K extends Kind> {
   whole = (): string => this.cells.join('\n')
 
   /** Whether any column is this field. */
-  has = (field: Field<K>): boolean => this.columns.has(field)
+  has = (field: ImportField<K>): boolean => this.columns.has(field)
 
   /** The filled cells of all columns that are this field. */
-  all(field: Field<K>): string[] {
+  all(field: ImportField<K>): string[] {
     return this.columns.get(field)?.flatMap(column => this.cells[column] || []) ?? []
   }
 
   /** The same, with the heading of each. */
-  headed(field: Field<K>): { heading: string; cell: string }[] {
+  headed(field: ImportField<K>): { heading: string; cell: string }[] {
     const columns = this.columns.get(field)?.filter(column => this.cells[column]) ?? []
     return columns.map(column => ({ heading: this.headings[column] ?? '', cell: this.cells[column] ?? '' }))
   }
 
   /** In one line. */
-  text(field: Field<K>): string | undefined {
+  text(field: ImportField<K>): string | undefined {
     return this.all(field)[0]?.replaceAll('\n', ' ')
   }
 
-  flag(field: Field<K>): boolean | undefined {
+  flag(field: ImportField<K>): boolean | undefined {
     const cell = this.text(field)
     if (cell === undefined) return undefined
     const said = flagIn(cell)
@@ -51,7 +51,7 @@ export class Row<K extends Kind> {
   }
 
   /** Whether a column of the field has a mark, such as a yes or a date. */
-  isMarked = (field: Field<K>): boolean => this.all(field).some(isMark)
+  isMarked = (field: ImportField<K>): boolean => this.all(field).some(isMark)
 
   /** Whether it is marked as cancelled. Words such as `1 of 4` or `reinstated` are `unclear`, each with its heading. */
   cancellation(): { isCertain: boolean; unclear: string[] } {
@@ -65,7 +65,7 @@ export class Row<K extends Kind> {
     }
   }
 
-  count(field: Field<K>): number | undefined {
+  count(field: ImportField<K>): number | undefined {
     const cell = this.text(field)?.replace(/[.,]0{1,2}$/, '')
     if (cell === undefined || /^\d{1,3}([.,' ]?\d{3})*$/.test(cell))
       return cell === undefined ? cell : Number(cell.replace(/\D/g, ''))
@@ -81,7 +81,7 @@ export class Row<K extends Kind> {
     return code
   }
 
-  minor(field: Field<K>, currency: string): number | undefined {
+  minor(field: ImportField<K>, currency: string): number | undefined {
     const cell = this.text(field)
     const minor = cell && minorIn(cell, currency)
     if (minor === '' || (cell && minor === undefined))
@@ -90,7 +90,7 @@ export class Row<K extends Kind> {
   }
 
   /** The text of a performance's day or time. It asks whether a time such as `7.30` is in the evening. */
-  clock(field: Field<K>): string | undefined {
+  clock(field: ImportField<K>): string | undefined {
     const text =
       field === 'start'
         ? this.text(field)
@@ -112,7 +112,7 @@ export class Row<K extends Kind> {
   }
 
   /** The same row without the minus signs of these fields; undefined if they have none. */
-  reversed(fields: readonly Field<K>[]): Row<K> | undefined {
+  reversed(fields: readonly ImportField<K>[]): Row<K> | undefined {
     const columns = fields.flatMap(field => this.columns.get(field) ?? [])
     const cells = this.cells.map((cell, n) => (columns.includes(n) ? withoutMinus(cell) : cell))
     const isNegative = columns.some(n => cells[n] !== this.cells[n] && /[1-9]/.test(cells[n] ?? ''))
@@ -199,7 +199,7 @@ export class Row<K extends Kind> {
   }
 
   /** The same row, read as one of another kind. The fields that it lacks are empty. */
-  as = <Other extends Kind>() => this as unknown as Row<Other>
+  as = <Other extends ImportKind>() => this as unknown as Row<Other>
 
   /** @param usualTime for a day without a time */
   instant(cell: string | undefined, usualTime?: string): string | undefined {
@@ -214,14 +214,14 @@ export class Row<K extends Kind> {
 }
 
 /** Reads one kind. `read` answers undefined for a row that is left out, after it has asked why. */
-export interface Reader<K extends Kind, Entry> {
+export interface RowReader<K extends ImportKind, Entry> {
   /** The fields that have dates, and those whose sums a total may have. */
-  dates: Field<K>[]
-  sums?: Field<K>[]
+  dates: ImportField<K>[]
+  sums?: ImportField<K>[]
   /** @param column gives all filled cells of a field */
   begin(
     reading: Reading,
-    column: (field: Field<K>) => string[],
+    column: (field: ImportField<K>) => string[],
     rows: readonly Row<K>[],
   ): (row: Row<K>) => Entry | Entry[] | undefined
   /** Sees all entries at the end, and puts them in the order in which the venue must get them. */

@@ -1,5 +1,5 @@
 import { delimitedSheet } from '../../files/delimited'
-import type { Line, Sheet } from '../../files/sheet'
+import type { SheetLine, Sheet } from '../../files/sheet'
 import { textOf } from '../../files/text'
 import { UnreadableFile } from '../../files/unreadable'
 import { workbookSheets } from '../../files/workbook'
@@ -9,12 +9,12 @@ import { calendarSheet } from './calendar'
 import { knownHeadings } from './columns'
 
 /** A file as rows under headings. A calendar is one too. */
-export interface Table {
+export interface ImportTable {
   /** A heading is empty where the file has none. */
   headings: string[]
   /** The lines above the headings. */
-  titles: Line[]
-  rows: Line[]
+  titles: SheetLine[]
+  rows: SheetLine[]
   /** The last row breaks off. */
   isCut: boolean
   /** The name of its sheet, and those of all sheets of its workbook that have anything. */
@@ -23,7 +23,7 @@ export interface Table {
 }
 
 /** Each sheet of a workbook is an import of its own. */
-export const nameWithSheet = (fileName: string, { sheet, sheets }: Table): string =>
+export const nameWithSheet = (fileName: string, { sheet, sheets }: ImportTable): string =>
   sheets.length > 1 ? `${fileName} (${sheet})` : fileName
 
 /** Titles above the headings are passed over, up to so many lines. */
@@ -34,7 +34,7 @@ const titlesAtMost = 30
  * @param wanted the name of a workbook's sheet. Without it, the one with the most known headings is read
  * @throws UnreadableFile
  */
-export function openTable(bytes: Uint8Array, wanted?: string): Table {
+export function openTable(bytes: Uint8Array, wanted?: string): ImportTable {
   checkBeginning(bytes.length, bytes)
   const isZip = String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04'
   const sheets = (isZip ? workbookSheets(bytes) : [textSheet(textOf(bytes))]).filter(
@@ -92,7 +92,7 @@ const isFooter = (cells: readonly string[]) =>
 const ditto = /^(["”“„〃]|''|[Dd]it?to|DITTO|do\.|([Ss]ame )?[Aa]s above|[Ww]ie oben)$/
 
 /** A ditto mark stands for the cell above. */
-function withoutDittos(rows: readonly Line[]): Line[] {
+function withoutDittos(rows: readonly SheetLine[]): SheetLine[] {
   let above: readonly string[] = []
   return rows.map(row => {
     const cells = row.cells.map((cell, n) => (ditto.test(cell) ? (above[n] ?? '') : cell))
@@ -101,7 +101,7 @@ function withoutDittos(rows: readonly Line[]): Line[] {
   })
 }
 
-const cleanLine = ({ number, cells, isStruck }: Line): Line => ({
+const cleanLine = ({ number, cells, isStruck }: SheetLine): SheetLine => ({
   number,
   cells: cells.map(cleaned),
   isStruck,

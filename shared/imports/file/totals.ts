@@ -1,11 +1,11 @@
 import { folded } from '../../base/folded'
 import { amountText } from '../../base/money'
-import type { Line } from '../../files/sheet'
+import type { SheetLine } from '../../files/sheet'
 import { sum } from '../../orders/worth'
 import { minorIn, withoutMinus } from './cells'
-import type { Match } from './column-looks'
+import type { ColumnMapping } from './column-looks'
 import type { Reading } from './reading'
-import type { Table } from './table'
+import type { ImportTable } from './table'
 
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
 const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstanding)\b/
@@ -14,13 +14,13 @@ const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstan
 const summary =
   /^((tickets|seats|places) (sold|left|remaining|available)|sold so far|[bc] f(wd)?|(brought|carried) (forward|over)|capacity|ubertrag)$/
 const wayBelowTotal = /^(cash|cards?|che(que|ck)s?|bacs|bar|karte)$/
-const labelOf = ({ cells }: Line) => folded(cells.find(Boolean) ?? '')
-const isSummary = (row: Line) => [summary, wayBelowTotal].some(pattern => pattern.test(labelOf(row)))
+const labelOf = ({ cells }: SheetLine) => folded(cells.find(Boolean) ?? '')
+const isSummary = (row: SheetLine) => [summary, wayBelowTotal].some(pattern => pattern.test(labelOf(row)))
 
 /** A sum without a word is compared with no more rows than this, so that a long list of bare figures is read quickly. */
 const blockAtMost = 2_000
 
-function minorAt({ cells }: Line, column: number, currency: string): number | undefined {
+function minorAt({ cells }: SheetLine, column: number, currency: string): number | undefined {
   const cell = cells[column] ?? ''
   const minor = minorIn(cell.replace(/[^\d.,'’ ]/g, '').trim(), currency)
   return minor && withoutMinus(cell) !== cell ? -minor : minor
@@ -28,24 +28,24 @@ function minorAt({ cells }: Line, column: number, currency: string): number | un
 
 /** The rows that add others up. @param fields those whose columns have sums of money */
 export function totalsIn(
-  { rows, isCut }: Table,
-  match: Match,
+  { rows, isCut }: ImportTable,
+  match: ColumnMapping,
   fields: readonly string[],
   currency: string,
-): Set<Line> {
+): Set<SheetLine> {
   const summed = [...fields, 'quantity', 'people']
-  const isNamedSum = ({ cells }: Line) =>
+  const isNamedSum = ({ cells }: SheetLine) =>
     sumWords.test(folded(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
     cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
   /** Its cells that are no figures. */
-  const labelsOf = ({ cells }: Line) =>
+  const labelsOf = ({ cells }: SheetLine) =>
     cells.filter((cell, n) => cell && (/\p{L}{4}/u.test(cell) || (match[n] && !summed.includes(match[n]))))
   const columnsWith = (those: readonly string[]) =>
     match.flatMap((field, n) => (those.includes(field) ? n : []))
   const columns = columnsWith(columnsWith(fields).length > 0 ? fields : summed)
-  const totals = new Set<Line>()
-  let since: Line[] = []
-  function isTotal(row: Line, next: Line | undefined): boolean {
+  const totals = new Set<SheetLine>()
+  let since: SheetLine[] = []
+  function isTotal(row: SheetLine, next: SheetLine | undefined): boolean {
     if (isNamedSum(row)) return true
     if (fields.length === 0) return false
     if (summary.test(labelOf(row))) return true
@@ -76,12 +76,12 @@ export function totalsIn(
  */
 export function checkSums(
   reading: Reading,
-  lines: readonly Line[],
+  lines: readonly SheetLine[],
   {
     sums,
     counted,
     derived,
-  }: { sums: ReadonlySet<Line>; counted: ReadonlySet<number>; derived: readonly number[] },
+  }: { sums: ReadonlySet<SheetLine>; counted: ReadonlySet<number>; derived: readonly number[] },
   columns: { money: readonly number[]; counts: readonly number[] },
 ): void {
   const { currency } = reading.venue
@@ -90,18 +90,18 @@ export function checkSums(
   for (const column of sums.size > 0 ? [...columns.money, ...counts] : []) {
     const isCount = counts.includes(column)
     const textOf = (total: number) => (isCount ? String(total) : amountText(total, currency))
-    const minorOf = (line: Line) =>
+    const minorOf = (line: SheetLine) =>
       isCount
         ? line.cells[column]
           ? Number(line.cells[column])
           : undefined
         : minorAt(line, column, currency)
-    const totalsOf = (rows: readonly Line[]) =>
+    const totalsOf = (rows: readonly SheetLine[]) =>
       [rows, rows.filter(row => counted.has(row.number))].map(those =>
         sum(those.map(row => (/\p{L}{5}/u.test(row.cells[column] ?? '') ? 0 : (minorOf(row) ?? 0)))),
       )
     const all = totalsOf(lines.filter(line => !sums.has(line)))
-    let since: Line[] = []
+    let since: SheetLine[] = []
     for (const line of lines) {
       const minor = sums.has(line) && !isSummary(line) ? minorOf(line) : undefined
       const totals = minor === undefined ? [] : [...(since.length > 0 ? totalsOf(since) : []), ...all]

@@ -1,24 +1,24 @@
 import { sum } from '../../orders/worth'
-import { type Entries, type Entry, entryShapes, type Kind } from '../entries'
+import { type ImportEntries, type ImportEntry, entryShapes, type ImportKind } from '../entries'
 import type { VenueTerms } from '../venue-terms'
-import type { Match } from './column-looks'
+import type { ColumnMapping } from './column-looks'
 import { missingFields, systemOf, unreadColumns } from './columns'
 import { type DateOrder, ordersIn } from './dates'
-import type { Field } from './fields'
+import type { ImportField } from './fields'
 import { asPlainRows } from './layout'
 import { columnsOf } from './layout/columns'
-import type { Answers, Question } from './questions'
+import type { ImportAnswers, ImportQuestion } from './questions'
 import { giftCardReader, voucherReader } from './read-codes'
 import { customerReader } from './read-customers'
 import { eventReader } from './read-events'
 import { Reading, shortened } from './reading'
 import { Rejection } from './rejection'
-import { type Reader, Row } from './row'
-import type { Table } from './table'
+import { type RowReader, Row } from './row'
+import type { ImportTable } from './table'
 import { ticketReader } from './tickets'
 import { checkSums, totalsIn } from './totals'
 
-const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
+const readers: { [K in ImportKind]: RowReader<K, ImportEntry<K>> } = {
   customers: customerReader,
   events: eventReader,
   tickets: ticketReader,
@@ -28,21 +28,21 @@ const readers: { [K in Kind]: Reader<K, Entry<K>> } = {
 
 /** What a file says, before the venue is asked what it has. */
 export interface Understood {
-  found: Entries
+  found: ImportEntries
   /** The line of each entry. */
   lines: number[]
   /** Its rows, without those of sums. Each is an entry, is rejected, or is left out by a question. */
   read: number
   rejected: Rejection[]
-  questions: Question[]
+  questions: ImportQuestion[]
   /** Without these fields nothing is read. */
-  missing: Field[]
+  missing: ImportField[]
 }
 
-export interface Choices {
-  kind: Kind
-  match: Match
-  answers: Answers
+export interface ImportParseOptions {
+  kind: ImportKind
+  match: ColumnMapping
+  answers: ImportAnswers
   fileName: string
   venue: VenueTerms
   nowMs: number
@@ -50,12 +50,12 @@ export interface Choices {
 
 /** Reads a table as a list of one kind. */
 export function understand(
-  table: Table,
-  { kind, match, answers, fileName, venue, nowMs }: Choices,
+  table: ImportTable,
+  { kind, match, answers, fileName, venue, nowMs }: ImportParseOptions,
 ): Understood {
   const missing = missingFields(kind, match)
   const reading = new Reading({ ...venue, nowMs }, systemOf(table) ?? fileName, answers)
-  const reader = readers[kind] as Reader<Kind, Entry>
+  const reader = readers[kind] as RowReader<ImportKind, ImportEntry>
   const sums = totalsIn(table, match, reader.sums ?? [], venue.currency)
   const listed = { ...table, match, rows: table.rows.filter(row => !sums.has(row)) }
   const plain = asPlainRows(kind, listed, table, reading)
@@ -71,7 +71,7 @@ export function understand(
   reading.hasHalfDays = column('time').some(cell => /^[1-8]([:.]\d\d?)?$|\d ?pm/i.test(cell))
   const byField = rows.map(({ cells }) => new Row(cells, plain.headings, columns, reading, order))
   const read = reader.begin(reading, column, byField)
-  let taken: { entry: Entry; line: number }[] = []
+  let taken: { entry: ImportEntry; line: number }[] = []
   const rejected: Rejection[] = []
   for (const [n, row] of missing.length > 0 ? [] : rows.entries())
     try {
@@ -128,13 +128,13 @@ export function understand(
     else reading.ask('unread-columns', heading)
   const inOrder = reader.finish?.(taken, reading, rejected) ?? taken
   const questions = [...reading.questions.values()]
-  const found = { kind, entries: inOrder.map(({ entry }) => entry) } as Entries
+  const found = { kind, entries: inOrder.map(({ entry }) => entry) } as ImportEntries
   const lines = inOrder.map(({ line }) => line)
   return { found, lines, read: new Set(rows.map(row => row.number)).size, rejected, questions, missing }
 }
 
 /** @throws Rejection for a value that the venue cannot keep, such as a text that is too long */
-function fitting(kind: Kind, entry: Entry): Entry {
+function fitting(kind: ImportKind, entry: ImportEntry): ImportEntry {
   const path = entryShapes[kind].safeParse(entry).error?.issues[0]?.path
   if (!path) return entry
   const value = path.reduce<unknown>((part, field) => (part as Record<PropertyKey, unknown>)[field], entry)
@@ -148,7 +148,7 @@ function fitting(kind: Kind, entry: Entry): Entry {
 function dateOrder(
   reading: Reading,
   { shown, doubtful }: ReturnType<typeof ordersIn>,
-  answers: Answers,
+  answers: ImportAnswers,
 ): DateOrder {
   if (shown[0] && shown.length === 1 && !answers['date-order']) return shown[0]
   return doubtful.map(cell => reading.ask('date-order', cell))[0] ?? shown[0] ?? 'day-first'

@@ -1,26 +1,26 @@
 import { csvFile, csvText } from '../../base/csv'
 import { localAt } from '../../base/local-time'
 import { amountText } from '../../base/money'
-import type { Purpose } from '../../customers/profile'
-import type { Entries, Entry, Kind } from '../entries'
+import type { ConsentPurpose } from '../../customers/profile'
+import type { ImportEntries, ImportEntry, ImportKind } from '../entries'
 import { priceHeading } from '../entries'
 import type { VenueTerms } from '../venue-terms'
 import { performanceOf, placeOf } from './tickets/names'
 
-type Cell = string | number | undefined
-type Column<K extends Kind> = [heading: string, cell: (entry: Entry<K>, venue: VenueTerms) => Cell]
+type ExportCell = string | number | undefined
+type ExportColumn<K extends ImportKind> = [heading: string, cell: (entry: ImportEntry<K>, venue: VenueTerms) => ExportCell]
 
 const local = (instant: string | undefined, { timeZone }: VenueTerms) =>
   instant && localAt(Date.parse(instant), timeZone).replace('T', ' ')
 
-const consentColumns = (heading: string, purpose: Purpose): Column<'customers'>[] => [
+const consentColumns = (heading: string, purpose: ConsentPurpose): ExportColumn<'customers'>[] => [
   [heading, ({ consents }) => consents?.[purpose] && (consents[purpose].isGiven ? 'yes' : 'no')],
   [`${heading} date`, ({ consents }) => consents?.[purpose]?.at],
   [`${heading} source`, ({ consents }) => consents?.[purpose]?.source],
 ]
 
 /** The headings are English in every language, so that programs can rely on them. */
-const columnsOf: { [K in Kind]: Column<K>[] } = {
+const columnsOf: { [K in ImportKind]: ExportColumn<K>[] } = {
   customers: [
     ['Customer ID', customer => customer.oldId],
     ['Name', customer => customer.name],
@@ -60,7 +60,7 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
     ['Event', (sale, venue) => performanceOf(sale, venue).name],
     ['Start', (sale, venue) => local(performanceOf(sale, venue).start, venue)],
     ...['Section', 'Row', 'Seat'].map(
-      (heading, n): Column<'tickets'> => [heading, (sale, venue) => placeOf(sale, 0, venue)[n]],
+      (heading, n): ExportColumn<'tickets'> => [heading, (sale, venue) => placeOf(sale, 0, venue)[n]],
     ),
     ['Price type', sale => sale.priceName],
     ['Price', sale => amountText(sale.tickets[0]?.priceMinor ?? 0, sale.currency)],
@@ -104,10 +104,10 @@ const columnsOf: { [K in Kind]: Column<K>[] } = {
 
 /** A column for each such price that one of these performances has. */
 const priceColumns = (
-  entries: readonly Entry<'events'>[],
+  entries: readonly ImportEntry<'events'>[],
   field: 'partPrices' | 'otherPrices',
   heading: string,
-): Column<'events'>[] =>
+): ExportColumn<'events'>[] =>
   [...new Set(entries.flatMap(entry => entry[field]?.map(priceHeading) ?? []))].map(name => [
     `${heading}: ${name}`,
     entry => {
@@ -128,7 +128,7 @@ export const notInQuota = [
 ]
 
 /** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
-export function csvOf(found: Entries, venue: VenueTerms, without: readonly string[] = []): string {
+export function csvOf(found: ImportEntries, venue: VenueTerms, without: readonly string[] = []): string {
   const { kind, entries } = found
   const further =
     found.kind === 'events'
@@ -137,7 +137,7 @@ export function csvOf(found: Entries, venue: VenueTerms, without: readonly strin
           ...priceColumns(found.entries, 'otherPrices', 'Further price'),
         ]
       : []
-  const columns = ([...columnsOf[kind], ...further] as Column<Kind>[]).filter(
+  const columns = ([...columnsOf[kind], ...further] as ExportColumn<ImportKind>[]).filter(
     ([heading]) => !without.includes(heading),
   )
   const rows = entries.map(entry => columns.map(([, cell]) => csvText(String(cell(entry, venue) ?? ''))))

@@ -1,6 +1,6 @@
-import type { Fate } from '../../imports/fates'
+import type { ImportOutcome } from '../../imports/fates'
 
-export const fates: Record<Fate, string> = {
+export const fates: Record<ImportOutcome, string> = {
   new: 'Neu',
   namesake: 'Neu, neben jemandem gleichen Namens',
   changed: 'Geändert oder ergänzt',

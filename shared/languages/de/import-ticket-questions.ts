@@ -2,7 +2,7 @@ import { speaksOfPart } from '../../imports/part-paid'
 import type { Catalogue } from '..'
 import { counted } from './format'
 
-export type Questions = Catalogue['importsText']['questions']
+export type TranslatedQuestionTexts = Catalogue['importsText']['questions']
 
 export const rows = (n: number) => counted(n, 'Zeile', 'Zeilen')
 
@@ -336,4 +336,4 @@ export const ticketQuestions = {
       free: 'Auf beliebige freie Plätze',
     },
   },
-} satisfies Partial<Questions>
+} satisfies Partial<TranslatedQuestionTexts>

@@ -1,10 +1,10 @@
 import { count, counted } from './format'
-import { type Questions, rows, ticketQuestions } from './import-ticket-questions'
+import { type TranslatedQuestionTexts, rows, ticketQuestions } from './import-ticket-questions'
 
 const shows = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
 
 /** What the trial of an import asks. */
-export const questions: Questions = {
+export const questions: TranslatedQuestionTexts = {
   ...ticketQuestions,
   'date-order': {
     ask: () => 'Diese Daten können zwei Tage meinen. Was steht vorn?',

@@ -1,7 +1,7 @@
-import type { Fate } from '../../imports/fates'
+import type { ImportOutcome } from '../../imports/fates'
 
 /** What the trial of an import says becomes of a row. */
-export const fates: Record<Fate, string> = {
+export const fates: Record<ImportOutcome, string> = {
   new: 'New',
   namesake: 'New, beside somebody of the same name',
   changed: 'Changed or completed',

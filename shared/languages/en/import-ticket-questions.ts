@@ -1,10 +1,10 @@
-import type { AnswerTo, QuestionId } from '../../imports/file/questions'
+import type { ImportAnswerTo, ImportQuestionId } from '../../imports/file/questions'
 import { speaksOfPart } from '../../imports/part-paid'
 import { counted } from './format'
 
 /** `ask` takes the number of rows that the question concerns, and the value that it is about. */
-export type Questions = {
-  [Id in QuestionId]: { ask(n: number, about?: string): string; answers: Record<AnswerTo<Id>, string> }
+export type ImportQuestionTexts = {
+  [Id in ImportQuestionId]: { ask(n: number, about?: string): string; answers: Record<ImportAnswerTo<Id>, string> }
 }
 
 export const rows = (n: number) => counted(n, 'row')
@@ -320,4 +320,4 @@ export const ticketQuestions = {
       free: 'On any free seats',
     },
   },
-} satisfies Partial<Questions>
+} satisfies Partial<ImportQuestionTexts>

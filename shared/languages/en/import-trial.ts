@@ -1,8 +1,8 @@
 import { count, counted } from './format'
-import { type Questions, rows, ticketQuestions } from './import-ticket-questions'
+import { type ImportQuestionTexts, rows, ticketQuestions } from './import-ticket-questions'
 
 /** What the trial of an import asks. */
-export const questions: Questions = {
+export const questions: ImportQuestionTexts = {
   ...ticketQuestions,
   'date-order': {
     ask: () => 'These dates can mean two days. Which comes first?',

@@ -1,8 +1,8 @@
 import type { Unreadable } from '../../files/unreadable'
 import type { Undone } from '../../imports/contract'
-import type { Kind } from '../../imports/entries'
-import type { Fate } from '../../imports/fates'
-import type { Field } from '../../imports/file/fields'
+import type { ImportKind } from '../../imports/entries'
+import type { ImportOutcome } from '../../imports/fates'
+import type { ImportField } from '../../imports/file/fields'
 import type { WhyStays } from '../../imports/staying'
 import type { ShopQuestion } from '../../imports/ticketcd'
 import { exportText } from './exports'
@@ -58,7 +58,7 @@ export const importsText = {
     tickets: 'Sold tickets',
     'gift-cards': 'Gift cards',
     vouchers: 'Vouchers',
-  } satisfies Record<Kind, string>,
+  } satisfies Record<ImportKind, string>,
   invitation: 'Drop a file here, or paste cells from a spreadsheet',
   forms:
     'Customers, performances, sold tickets, gift cards or vouchers, as CSV, XLSX or ODS. A programme may be a calendar file.',
@@ -201,7 +201,7 @@ export const importsText = {
     usesLeft: 'Uses left',
     uses: 'Times used',
     from: 'Valid from',
-  } satisfies Record<Field, string>,
+  } satisfies Record<ImportField, string>,
   trial: 'Trial',
   read: (n: number) => `${rows(n)} read`,
   fates,
@@ -239,7 +239,7 @@ export const importsText = {
     'events kept':
       'A later file changes no price or plan, nor the name or time of what has sold tickets. Change these under Events.',
     'events changed': 'Prices and plans stay as they are here. Only a draft without prices gets the file’s.',
-  } as Partial<Record<`${Kind} ${Fate}`, string>>,
+  } as Partial<Record<`${ImportKind} ${ImportOutcome}`, string>>,
   takenAs: (pairs: string) =>
     `These count as price types of the house: ${pairs}. To change one, put its name into the file.`,
   mayChange: 'Your answers above may change this.',

@@ -1,7 +1,7 @@
 import type { MailCause, MailState } from '../../mail/mail'
 import { count, counted, listOf, tickets } from './format'
 
-type Paper = 'tickets' | 'receipt' | 'invoice' | 'reservation'
+type AttachmentKind = 'tickets' | 'receipt' | 'invoice' | 'reservation'
 
 const states: Record<MailState, string> = {
   waiting: 'Waiting',
@@ -42,7 +42,7 @@ const causes: Record<MailCause, string> = {
   other: 'Update this till to see the reason.',
 }
 
-const subjects: Record<Paper, string> = {
+const subjects: Record<AttachmentKind, string> = {
   tickets: 'Your tickets',
   receipt: 'Your receipt',
   invoice: 'Your invoice',
@@ -157,7 +157,7 @@ export const mailText = {
     stop: 'Unsubscribe',
     stopByMail: 'Unsubscribe by email',
     regards: 'Kind regards',
-    subject: (paper: Paper, number: string, event: string | undefined) =>
+    subject: (paper: AttachmentKind, number: string, event: string | undefined) =>
       `${subjects[paper]}${event ? ` for ${event}` : ''} (${number})`,
     cancelled: (performance: string) => `We are sorry to tell you that ${performance} has been cancelled.`,
     order: {
@@ -165,7 +165,7 @@ export const mailText = {
       returned: (number: string) => `Your order ${number} no longer has any valid tickets.`,
       ended: (number: string) => `Your order ${number} has been cancelled and is no longer valid.`,
     },
-    attached: (papers: readonly Paper[]) => `Please find your ${listOf(papers)} attached.`,
+    attached: (papers: readonly AttachmentKind[]) => `Please find your ${listOf(papers)} attached.`,
     tickets,
     renewalMoved:
       'Your usual seats are not available on every date. On those dates we have given you the nearest seats, together where possible, as shown below.',

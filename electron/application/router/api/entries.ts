@@ -1,9 +1,9 @@
 import { actorOf } from '#shared/api/api-keys'
 import type { entryOperations } from '#shared/api/http/entries'
 import { scanForProgram } from '../../../services/door'
-import type { Serving } from './serving'
+import type { ApiHandlers } from './serving'
 
-export const entries: Serving<typeof entryOperations> = ({ door }) => ({
+export const entries: ApiHandlers<typeof entryOperations> = ({ door }) => ({
   createEntry: ({ code, ...request }, { key, callId }) =>
     scanForProgram(door, code, { ...request, scanId: callId, by: actorOf(key).username }),
 })

@@ -4,7 +4,7 @@ import type { ApiKey } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
 import { type ApiOperation, apiContract, apiOperations } from '#shared/api/http/index'
 import type { Log } from '../../../platform/logging/log'
-import type { Attempt, Outcome } from '../../../services/api/calls'
+import type { ApiAttempt, ApiCallOutcome } from '../../../services/api/calls'
 import type { Api } from '../../../services/api/service'
 import type { Services } from '../../capabilities'
 import { toOrpc } from '../base'
@@ -15,7 +15,7 @@ import { sales } from './sales'
 import { publicData } from './told'
 
 /** One request of a program whose key is known. */
-export interface Program {
+export interface ApiClientContext {
   key: ApiKey
   secret: string
   idempotencyKey: string | undefined
@@ -35,11 +35,11 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
   }
 
   /** The loop over the contract cannot be typed name by name. */
-  const answerTo = async ({ servedBy }: ApiOperation, input: unknown, key: ApiKey, attempt?: Attempt) => {
+  const answerTo = async ({ servedBy }: ApiOperation, input: unknown, key: ApiKey, attempt?: ApiAttempt) => {
     try {
       const { eventId } = (input ?? {}) as { eventId?: string }
       if (eventId) await services.replica.open([eventId])
-      return await methods[servedBy](input as never, { key, ...(attempt as Attempt) })
+      return await methods[servedBy](input as never, { key, ...(attempt as ApiAttempt) })
     } catch (error) {
       throw api.heldEvents.explained(error, key, input ?? {})
     }
@@ -48,7 +48,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
   async function write(
     operation: ApiOperation,
     input: unknown,
-    { noted, idempotencyKey, key, secret }: Program,
+    { noted, idempotencyKey, key, secret }: ApiClientContext,
   ) {
     if (!idempotencyKey || idempotencyKey.length > idempotencyKeyAtMost) throw apiError('CALL_ID_MISSING')
     const call = { key, secret, idempotencyKey, input, operation: operation.servedBy }
@@ -65,7 +65,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
   /** The key's task is checked before the input, as a page's role is. */
   const guarded = (operation: ApiOperation) =>
     implement(apiContract)
-      .$context<Program>()
+      .$context<ApiClientContext>()
       .use(async ({ context: { key, noted }, next }) => {
         noted.operation = operation.servedBy
         const { tasks } = operation
@@ -90,7 +90,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
 }
 
 /** An answer or a refusal is final. After a failure of the cluster or the till, the call stays open. */
-async function outcomeOf({ procedure }: ApiOperation, answering: Promise<unknown>): Promise<Outcome> {
+async function outcomeOf({ procedure }: ApiOperation, answering: Promise<unknown>): Promise<ApiCallOutcome> {
   try {
     return { answer: (procedure['~orpc'].outputSchema as z.ZodType).parse(await answering) }
   } catch (error) {

@@ -1,7 +1,7 @@
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import type { peopleOperations } from '#shared/api/http/people'
 import type { Profile } from '#shared/customers/profile'
-import type { Serving } from './serving'
+import type { ApiHandlers } from './serving'
 
 const shown = <Person extends { username: string; unconfirmed?: { email: string } | undefined }>(
   person: Person,
@@ -11,7 +11,7 @@ const shown = <Person extends { username: string; unconfirmed?: { email: string 
   customerId: person.username,
 })
 
-export const people: Serving<typeof peopleOperations> = (
+export const people: ApiHandlers<typeof peopleOperations> = (
   { accounts, customers, notifications },
   { sessions },
 ) => {

@@ -5,12 +5,12 @@ import { venueOf } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
 import { salesFeed } from '../../../services/api/feeds/sales'
 import { structuredDataOf } from '../../../services/api/feeds/structured-data'
-import type { Serving } from './serving'
+import type { ApiHandlers } from './serving'
 
 const file = (text: string, name: string, type: string) =>
   new File([text], name, { type: `${type}; charset=utf-8` })
 
-export const programme: Serving<typeof programmeOperations> = (
+export const programme: ApiHandlers<typeof programmeOperations> = (
   { replica, clock, events, warehouse },
   { programme, channels },
 ) => {

@@ -1,10 +1,10 @@
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
-import type { Asked } from '#shared/api/http/index'
+import type { ApiInput } from '#shared/api/http/index'
 import type { NewOrder, salesOperations } from '#shared/api/http/sales'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { changeHold, extendHold, hold, readHold, release } from '../../../services/api/holds'
-import type { Entry } from '../../../services/api/order-index'
+import type { OrderIndexEntry } from '../../../services/api/order-index'
 import { readPosition } from '../../../services/api/order-lists'
 import { stepsOn } from '../../../services/api/order-steps'
 import { makeOrder } from '../../../services/api/orders'
@@ -12,9 +12,9 @@ import { maySee, orderFor } from '../../../services/api/own-orders'
 import { shownOrder } from '../../../services/api/shown-order'
 import { readOrder } from '../../../services/orders/read'
 import { found } from '../../../terminal/edit-record'
-import type { Call, Serving } from './serving'
+import type { ApiCall, ApiHandlers } from './serving'
 
-export const sales: Serving<typeof salesOperations> = (
+export const sales: ApiHandlers<typeof salesOperations> = (
   services,
   { sessions, orderLists, withinShare, heldEvents },
 ) => {
@@ -37,7 +37,7 @@ export const sales: Serving<typeof salesOperations> = (
   }
 
   /** @throws Refusal `NOT_FOUND`, also for an order that is neither this key's nor that of its session's customer */
-  async function own(key: ApiKey, { orderId, session }: Asked<'getOrder'>): Promise<Order> {
+  async function own(key: ApiKey, { orderId, session }: ApiInput<'getOrder'>): Promise<Order> {
     const isCustomers = async (order: Order) => {
       if (session === undefined) return false
       const { hasBought, sees } = await customerOf(key, session)
@@ -45,7 +45,7 @@ export const sales: Serving<typeof salesOperations> = (
     }
     return found(await orderFor(services, key, orderId, isCustomers), 'order', orderId)
   }
-  const steps = async (which: Asked<'getOrder'>, call: Call) =>
+  const steps = async (which: ApiInput<'getOrder'>, call: ApiCall) =>
     stepsOn(await unattended(), call, await own(call.key, which))
 
   /** The latest orders of the whole venue stand at the ends of the tills' trails, so they need no index. */
@@ -94,7 +94,7 @@ export const sales: Serving<typeof salesOperations> = (
     async listOrders({ eventId, number, after }, { key }) {
       if (key.task === 'read-sales' && !eventId && !number) return shownPage(key, await latest(after))
       if (eventId) found(replica.state.inventories.get(eventId)?.event, 'event', eventId)
-      const fits = (entry: Entry) =>
+      const fits = (entry: OrderIndexEntry) =>
         maySee(key, entry.shops) &&
         (!eventId || entry.eventIds.includes(eventId)) &&
         (!number || entry.number.toUpperCase() === number.toUpperCase())

@@ -80,18 +80,18 @@ const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partia
   STARTING: () => ({ next: again }),
 }
 
-type Words = Partial<Record<string, (data: never) => Partial<Sentence>>>
+type ApiErrorTexts = Partial<Record<string, (data: never) => Partial<Sentence>>>
 const own: Partial<Record<string, Sentence>> = apiErrors
 const ofSituation: Partial<Record<string, Sentence>> = situations
 
 /** What a program is told of an error that the router has thrown. A bug says nothing of itself. */
 export function told(error: unknown): { status: number; body: ErrorBody } {
   const { code = '', status = 500, data = {} } = error instanceof ORPCError ? error : {}
-  const usual = (refusalText as Words)[code]
+  const usual = (refusalText as ApiErrorTexts)[code]
   if (!usual && !own[code]) return told(new ORPCError('FAILED'))
   const details = publicData(data)
   const instead =
-    ofSituation[String(details.situation)] ?? own[code] ?? (forPrograms as Words)[code]?.(details as never)
+    ofSituation[String(details.situation)] ?? own[code] ?? (forPrograms as ApiErrorTexts)[code]?.(details as never)
   // The counter's sentence may need data that was taken out.
   const { what = '', next = '' } =
     instead?.what && instead.next ? instead : { ...usual?.(details as never), ...instead }

@@ -7,7 +7,7 @@ import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { markOf } from '#shared/drawers/shift'
 import type { Order } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { practicePin } from '#shared/training/trainee'
 import type { Connection } from '../../../cluster/etcd/model'
@@ -35,7 +35,7 @@ let keys: Connection
 let real: TerminalClient
 let token: string
 
-async function held(page: TerminalClient, wanted: Wanted[]) {
+async function held(page: TerminalClient, wanted: PlaceSelection[]) {
   const ids = { basketId: newId(), orderId: newId() }
   await page.selling.hold({ ...ids, wanted })
   return ids
@@ -111,7 +111,7 @@ it('ticks off ten sales, marks their papers, and leaves the real venue as it was
     expect((await orders.find({ of: { by: 'text', text } })).rows).toEqual([])
 
   const seats = (...slots: number[]) => slots.flatMap(slot => seatOf(eventId, slot))
-  const sell = async (wanted: Wanted[], paid: ReturnType<typeof cash>) =>
+  const sell = async (wanted: PlaceSelection[], paid: ReturnType<typeof cash>) =>
     (await selling.commit({ ...(await held(page, wanted)), payments: [paid] })).order
   const cardOf = ({ orderId, payments }: Order) => {
     const paymentId = payments.find(({ method }) => method === 'card')?.paymentId ?? ''

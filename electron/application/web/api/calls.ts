@@ -5,7 +5,7 @@ import { BodyLimitPlugin } from '@orpc/server/node'
 import { apiError } from '#shared/api/http/errors'
 import { apiPrefix } from '#shared/api/venue-server'
 import type { Api } from '../../../services/api/service'
-import type { Program } from '../../router/api'
+import type { ApiClientContext } from '../../router/api'
 import { told } from '../../router/api/told'
 import { type Arrival, admit, arrivalOf } from './door'
 
@@ -13,7 +13,7 @@ const bodyBytesMax = 256_000
 
 /** Answers the calls of the contract. Whatever goes wrong, the answer has the one shape of an error. */
 export function serveCalls(router: AnyRouter, api: Api) {
-  const handler = new OpenAPIHandler<Program & { arrival: Arrival }>(router, {
+  const handler = new OpenAPIHandler<ApiClientContext & { arrival: Arrival }>(router, {
     plugins: [new BodyLimitPlugin({ maxBodySize: bodyBytesMax })],
     interceptors: [
       async ({ next, ...options }) => {
@@ -44,7 +44,7 @@ export function serveCalls(router: AnyRouter, api: Api) {
   /** Counts a call that has no audit record of its own, and adds the door's headers to its answer. */
   function ended<Answer extends { status: number; headers: object }>(
     { key, headers }: Arrival,
-    { operation = 'unknown', as }: Program['noted'],
+    { operation = 'unknown', as }: ApiClientContext['noted'],
     answer: Answer,
   ): Answer {
     if (key && as !== 'carried-out') api.count(key, `${operation} ${as ?? answer.status}`)

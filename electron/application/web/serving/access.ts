@@ -6,7 +6,7 @@ import { hostProof } from '#shared/base/host-proof'
 export type Denial = 'wrong-host' | 'wrong-origin' | 'wrong-token'
 
 /** A browser host admits only pages that it served itself and that know its token. */
-export interface Access {
+export interface WebAccessGuard {
   /** Checks a request for a file. It needs no token, because the page's files hold no secret. */
   toFiles(headers: IncomingHttpHeaders): Denial | undefined
   /** Checks a request for a WebSocket, which may do everything that the signed-in user may. */
@@ -19,7 +19,7 @@ export interface Access {
 export const newToken = () => randomBytes(32).toString('base64url')
 
 /** @param port the host's port, which tells its pages from those of other programs on this computer */
-export function accessOn(port: number, token: string): Access {
+export function accessOn(port: number, token: string): WebAccessGuard {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
   // Stops DNS rebinding: a request to a foreign name that resolves to this computer has that name in Host.
   const ourHost = ({ host }: IncomingHttpHeaders) => host !== undefined && hosts.has(host)

@@ -1,19 +1,19 @@
 import type { IncomingMessage, RequestListener } from 'node:http'
 import { hostProof } from '#shared/base/host-proof'
 import type { Log } from '../../../platform/logging/log'
-import type { Access } from './access'
+import type { WebAccessGuard } from './access'
 import type { PageFiles } from './page-files'
 import { SECURITY_HEADERS } from './security-headers'
 
 /** Serves the page's files, and nothing else. If the page sends a challenge, adds the proof that this is its till. */
-export function serveFiles(files: PageFiles, access: Access, log: Log): RequestListener {
+export function serveFiles(files: PageFiles, access: WebAccessGuard, log: Log): RequestListener {
   return async (request, response) => {
     const { status, headers, body } = await answer(request)
     response.writeHead(status, { ...SECURITY_HEADERS, 'content-length': body.length, ...headers })
     response.end(request.method === 'HEAD' ? undefined : body)
   }
 
-  async function answer({ method, headers, url = '' }: IncomingMessage): Promise<Answer> {
+  async function answer({ method, headers, url = '' }: IncomingMessage): Promise<FileResponse> {
     const denial = access.toFiles(headers)
     if (denial) {
       log.warn({ 'event.action': 'request-denied', 'event.reason': denial }, 'a request was rejected')
@@ -46,19 +46,19 @@ export function serveFiles(files: PageFiles, access: Access, log: Log): RequestL
   }
 }
 
-interface Answer {
+interface FileResponse {
   status: number
   headers: Record<string, string>
   body: Buffer
 }
 
 /** The response while a build has removed the old files and not yet written the new ones. The browser retries. */
-const beingReplaced: Answer = {
+const beingReplaced: FileResponse = {
   status: 503,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', refresh: '1' },
   body: Buffer.from('TickETCD Box Office is being updated. This page reloads in a moment.'),
 }
 
-function empty(status: number, headers: Record<string, string> = {}): Answer {
+function empty(status: number, headers: Record<string, string> = {}): FileResponse {
   return { status, headers, body: Buffer.alloc(0) }
 }

@@ -4,12 +4,12 @@ import type { WebSocketServer } from 'ws'
 import type { Log } from '../../../platform/logging/log'
 import type { PagePort } from '../../router/serve'
 import { overWebSocket } from '../../router/serve-web-socket'
-import type { Access } from './access'
+import type { WebAccessGuard } from './access'
 
 /** Accepts WebSocket upgrades of `/rpc` and serves their pages. Refuses all others before a WebSocket exists. */
 export function serveSockets(
   sockets: WebSocketServer,
-  access: Access,
+  access: WebAccessGuard,
   servePage: (port: PagePort) => void,
   log: Log,
 ): (request: IncomingMessage, socket: Duplex, head: Buffer) => void {

@@ -1,5 +1,5 @@
 import { detailOf, isAction } from '#shared/contract/actions'
-import { type Deed, keyspace } from '../../../data/keyspace'
+import { type AuditedAction, keyspace } from '../../../data/keyspace'
 import { violationsOf } from '../rule'
 import { linkRules } from '../rules'
 import { recordHash } from '../rules/record-hash'
@@ -28,7 +28,7 @@ function noteSale({ sales }: Facts, orderKey: string, record: SaleRecord): void 
 }
 
 /** Notes the parts of an audit record that other keys must agree with. */
-function noteDeed(key: string, record: Deed, facts: Facts): void {
+function noteDeed(key: string, record: AuditedAction, facts: Facts): void {
   const { action, subject } = record
   // Ignores the list of known actions: a step written by a later release belongs to its order, too.
   const { operationId } = record.detail

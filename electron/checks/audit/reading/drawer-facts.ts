@@ -3,10 +3,10 @@ import type { Stint } from '#shared/drawers/shift'
 import type { Signature } from '#shared/signing/signing'
 
 /** Amounts by name. What one key adds, another must take away again. */
-export type Sums = Record<string, number>
+export type AuditTotals = Record<string, number>
 
 /** A shift, closed or not, with the key that holds it. */
-interface Shift {
+interface AuditShift {
   key: string
   number: number
   drawer: number
@@ -23,13 +23,13 @@ interface ZReport {
   previousHash: string
 }
 
-interface Settlement {
+interface AuditSettlement {
   key: string
   value: StoredSettlement
   isSealed: boolean
 }
 
-interface Signing {
+interface SigningFacts {
   /** The number of the audit record that first set a terminal's device. */
   since: Map<string, number>
   /** The receipts and Z reports since then, by the key that their signature has. */
@@ -43,7 +43,7 @@ export interface DrawerFacts {
   last: { lastShift: number; lastMovement: number; lastZ: number; zHash: string }
   /** The numbers that audit records leave out after a restore. `of` is `lastZ`, say, or a settlement's number. */
   skipped: { of: string; from: number; to: number }[]
-  shifts: Shift[]
+  shifts: AuditShift[]
   zReports: ZReport[]
   /** `text` is what its audit record must say, if it has one of its own. `toOrganiser` is like `-500 EUR`. */
   movements: { key: string; number: number; text: string | undefined; toPromoter: string | undefined }[]
@@ -54,17 +54,17 @@ export interface DrawerFacts {
   /** The numbers of the audit records with a posting, by shift and terminal. */
   postedIn: Map<number, Map<string, number[]>>
   /** By shift: its postings and movements, less its Z report. */
-  shiftSums: Map<number, Sums>
+  shiftSums: Map<number, AuditTotals>
   /** By the order's key: its postings, less its money. `null`: a step of it may lack its posting. */
-  orderSums: Map<string, Sums | null>
+  orderSums: Map<string, AuditTotals | null>
   /** What the audit trail says of movements, and the hashes of Z reports that it has. */
   movementRecords: { key: string; number: number | undefined; text: string }[]
   closedHashes: Set<string>
   /** In the order of their keys. */
-  settlements: Settlement[]
+  settlements: AuditSettlement[]
   /** The keys of the audit records that closed a settlement, by its hash. */
   settlementRecords: Map<string, string>
-  signing: Signing
+  signing: SigningFacts
 }
 
 export const noDrawerFacts = (): DrawerFacts => ({
@@ -85,5 +85,5 @@ export const noDrawerFacts = (): DrawerFacts => ({
   signing: { since: new Map(), papers: new Map(), signatures: [], lastCounters: new Map() },
 })
 
-export const markText = ({ number, drawer, day }: Pick<Shift, 'number' | 'drawer' | 'day'>) =>
+export const markText = ({ number, drawer, day }: Pick<AuditShift, 'number' | 'drawer' | 'day'>) =>
   `shift ${number} of drawer ${drawer} on ${day}`

@@ -1,5 +1,5 @@
 import { type Detail, detailOf, isAction } from '#shared/contract/actions'
-import type { LastNumbers } from '#shared/drawers/last-numbers'
+import type { LastDrawerNumbers } from '#shared/drawers/last-numbers'
 import type { Posting } from '#shared/drawers/posting'
 import type { Shift } from '#shared/drawers/shift'
 import { type AuditRecord, keyspace } from '../../../data/keyspace'
@@ -31,8 +31,8 @@ export function noteCash(key: string, record: AuditRecord, facts: DrawerFacts): 
   if (posting.shift) noteInShift(posting.shift.number, posting, record, facts)
 }
 
-function skippedBetween(from: LastNumbers, to: LastNumbers): DrawerFacts['skipped'] {
-  const byName = ({ lastSupplements, ...others }: LastNumbers): Record<string, number | undefined> => ({
+function skippedBetween(from: LastDrawerNumbers, to: LastDrawerNumbers): DrawerFacts['skipped'] {
+  const byName = ({ lastSupplements, ...others }: LastDrawerNumbers): Record<string, number | undefined> => ({
     ...others,
     ...lastSupplements,
   })

@@ -4,7 +4,7 @@ import { Evidence } from '../evidence'
 import { type DrawerFacts, noDrawerFacts } from './drawer-facts'
 
 /** What a line says of the place it is for. */
-export interface Line {
+export interface AuditTicketLine {
   eventId: string
   areaId: string
   slot: number
@@ -12,21 +12,21 @@ export interface Line {
   priceType: string
 }
 
-type Place = Pick<Line, 'eventId' | 'areaId' | 'slot'>
+type AuditPlace = Pick<AuditTicketLine, 'eventId' | 'areaId' | 'slot'>
 
 /** A taken slot. A block has no owner unless it is kept for a lost sale; other claims name their owner's key. */
-export type Claim = Place & { leaseId: string | undefined; createRevision: number } & (
+export type AuditClaim = AuditPlace & { leaseId: string | undefined; createRevision: number } & (
     | { state: 'block'; keptFor: string | undefined }
     | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
   )
 
 /** A basket or an order. `keeps` lists the lines whose places it owns now; their claims are in `claimState`. */
-export interface Owner {
+export interface AuditClaimOwner {
   key: string
   /** For each line whose price was changed by hand: who approved it, and why. */
   byHand: readonly ByHand[]
   claimState: 'hold' | 'reservation' | 'sale'
-  keeps: readonly Line[]
+  keeps: readonly AuditTicketLine[]
   currency: string
 }
 
@@ -35,11 +35,11 @@ export interface ByHand {
   reason: string
 }
 
-export interface Basket extends Owner {
+export interface AuditBasket extends AuditClaimOwner {
   leaseId: string | undefined
 }
 
-export interface Order extends Owner {
+export interface AuditOrder extends AuditClaimOwner {
   createRevision: number
   orderId: string
   number: string
@@ -57,13 +57,13 @@ export interface Order extends Owner {
   /** Payments less refunds; 0 until the order is sold. */
   keptMinor: number
   /** All lines of the order, including those whose places it does not keep. */
-  lines: readonly Line[]
+  lines: readonly AuditTicketLine[]
   /** Receipt numbers: each appears once for the payments, and once for each refund that carries it. */
   receipts: readonly string[]
   /** The number of the invoice that it is on, paid or not. */
   invoice: string | undefined
   /** The steps carried out on the order. Its audit records must match them. */
-  steps: readonly Step[]
+  steps: readonly AuditStep[]
   operations: readonly string[]
   /** Vouchers that it used. */
   vouchers: readonly string[]
@@ -71,27 +71,27 @@ export interface Order extends Owner {
   giftPayments: readonly { code: string; amountMinor: number }[]
 }
 
-export type Area = { key: string; eventId: string; areaId: string; capacity: number } & (
+export type AuditArea = { key: string; eventId: string; areaId: string; capacity: number } & (
   | { kind: 'general-admission' }
   | { kind: 'seated'; sectionKey: string; sectionVersion: number }
 )
 
 /** A step on an order, with the key of its audit record. */
-export interface Step {
+export interface AuditStep {
   recordKey: string
   action: string
   operationId: string
 }
 
 /** The fields of a user that other keys must agree with. */
-export interface User {
+export interface AuditUser {
   email: string | undefined
   hasPin: boolean
   wrongPins: number
 }
 
 /** The last numbers that a terminal had issued when it wrote a record. */
-export interface Given {
+export interface IssuedNumbers {
   order: number
   receipt: number
   invoice: number
@@ -114,7 +114,7 @@ export interface SaleRecord {
 export interface Facts {
   /** The currency of each event, by its id. */
   events: Map<string, string>
-  areas: Map<string, Area>
+  areas: Map<string, AuditArea>
   /** The zone of each seat, and the seats that a wheelchair place replaces; both by slot. */
   sections: Map<string, { version: number; zones: Map<number, string>; insteadOf: Map<number, number[]> }>
   /** The key of the plan that an event is sold on, by the event's key. */
@@ -131,15 +131,15 @@ export interface Facts {
     string,
     { eventId: string; areaId: string | undefined; zones: string[]; priceTypes: string[] }
   >
-  claims: Map<string, Claim>
+  claims: Map<string, AuditClaim>
   /** How many places of an area are held, reserved, sold and blocked; by the area's key. */
   taken: Map<string, [number, number, number, number]>
   /** What terminals show at the same revision, where they were asked. */
   shown: readonly StoredShown[]
   /** In epoch milliseconds, by event. */
   eventStarts: Map<string, number>
-  baskets: Map<string, Basket>
-  orders: Map<string, Order>
+  baskets: Map<string, AuditBasket>
+  orders: Map<string, AuditOrder>
   /** The keys of orders that were given up. */
   tombstones: Set<string>
   /** The keys of lost sales that nobody has decided about. */
@@ -178,7 +178,7 @@ export interface Facts {
   /** Price types that a ticket type had once, by its key. */
   pricesRemoved: Map<string, string[]>
   /** By key; only users with an email address, a PIN or wrong PIN tries. */
-  users: Map<string, User>
+  users: Map<string, AuditUser>
   /** The owner of each email address. */
   addresses: Map<string, string>
   /** The keys that messages need in the outbox, each with its message's key, and the keys that are there. */
@@ -217,17 +217,17 @@ export interface ChainEnd {
   createRevision: number
   n: number
   hash: string
-  given: Given
+  given: IssuedNumbers
 }
 
 /** A range of numbers of one kind, both ends included. */
 export interface Skipped {
-  kind: keyof Given
+  kind: keyof IssuedNumbers
   from: number
   to: number
 }
 
-export const nothingGiven: Given = { order: 0, receipt: 0, invoice: 0 }
+export const nothingGiven: IssuedNumbers = { order: 0, receipt: 0, invoice: 0 }
 
 /** A manual price change as text, for matching a line with its audit record. */
 export const byHandText = ({ approvedBy, reason }: ByHand) => JSON.stringify([approvedBy, reason])
@@ -286,28 +286,28 @@ export function noFacts(): Facts {
   }
 }
 
-export function claimKeyOf({ eventId, areaId, slot }: Place): string {
+export function claimKeyOf({ eventId, areaId, slot }: AuditPlace): string {
   return keyspace.claim.key(eventId, areaId, slotPart(slot))
 }
 
 /** Whether a guest only still has this claim because the move that keeps another seat for them is not finished. */
-export function isLeaving({ keptSeats, claims, moving }: Facts, key: string, claim: Claim): boolean {
+export function isLeaving({ keptSeats, claims, moving }: Facts, key: string, claim: AuditClaim): boolean {
   const block = claims.get(keptSeats.get(key) ?? '')
   const isOfOrder = claim.state === 'sale' || claim.state === 'reservation'
   return isOfOrder && block !== undefined && moving.has(claim.eventId)
 }
 
-export function ownerAt(facts: Facts, key: string): Owner | undefined {
+export function ownerAt(facts: Facts, key: string): AuditClaimOwner | undefined {
   return facts.baskets.get(key) ?? facts.orders.get(key)
 }
 
-export function* ownersOf(facts: Facts): Generator<Owner> {
+export function* ownersOf(facts: Facts): Generator<AuditClaimOwner> {
   yield* facts.baskets.values()
   yield* facts.orders.values()
 }
 
 /** The zone of the seat at a place of a seated area; undefined when there is no such seat, or no such section. */
-export function zoneAt(facts: Facts, area: Area, slot: number): string | undefined {
+export function zoneAt(facts: Facts, area: AuditArea, slot: number): string | undefined {
   return area.kind === 'seated' ? facts.sections.get(area.sectionKey)?.zones.get(slot) : undefined
 }
 

@@ -1,6 +1,6 @@
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { type Claim, type Decoded, isOfLaterKind, keyspace, kindOf } from '../../../data/keyspace'
-import { type Violation, violationsOf } from '../rule'
+import { type AuditViolation, violationsOf } from '../rule'
 import { rawRules, valueRules } from '../rules'
 import { auditLogNotes } from './audit-log-notes'
 import { drawerNotes } from './drawer-notes'
@@ -28,7 +28,7 @@ const notes = new Map([
  * Reads values one after another, in the order of their keys, into `facts`.
  * @returns a function that takes the next value and yields the violations visible in that value alone.
  */
-export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<Violation> {
+export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<AuditViolation> {
   const book = createNotebook(facts)
   return function* ({ key, value: text, leaseId, createRevision }) {
     const kind = kindOf(key)

@@ -1,7 +1,7 @@
 import type { Decoded } from '../../../data/keyspace'
-import type { Violation } from '../rule'
+import type { AuditViolation } from '../rule'
 import type { Facts } from './facts'
-import type { Read } from './read'
+import type { DecodedRecord } from './read'
 
 /** The context of a note: the facts so far, and `shared`, which interns texts that recur in thousands of keys. */
 export interface Notebook {
@@ -10,17 +10,17 @@ export interface Notebook {
 }
 
 /** Notes what the rules need of one value, and runs the checks that need the whole value. */
-type Note<Value> = (read: Read<Value>, book: Notebook) => Iterable<Violation> | undefined
+type FactCollector<Value> = (read: DecodedRecord<Value>, book: Notebook) => Iterable<AuditViolation> | undefined
 
 /** The note for a kind, by the kind's name. */
-export type NamedNote = [kindName: string, note: Note<unknown>]
+export type NamedNote = [kindName: string, note: FactCollector<unknown>]
 
 export function noteOf<Value>(
   kind: { name: string; decode(text: string): Decoded<Value> },
-  note: Note<Value>,
+  note: FactCollector<Value>,
 ): NamedNote {
   // The cast is safe: callers look a note up by its kind's name, and pass a value decoded by that kind.
-  return [kind.name, note as Note<unknown>]
+  return [kind.name, note as FactCollector<unknown>]
 }
 
 export function createNotebook(facts: Facts): Notebook {

@@ -1,5 +1,5 @@
 /** A value of its kind, as it was found. */
-export interface Read<Value> {
+export interface DecodedRecord<Value> {
   key: string
   /** The parts of the key, decoded. */
   parts: readonly string[]

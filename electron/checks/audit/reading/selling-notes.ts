@@ -2,9 +2,9 @@ import type { Order as StoredOrder, TicketLine } from '#shared/orders/order'
 import { keyspace, seatLeftFor } from '../../../data/keyspace'
 import { violationsOf } from '../rule'
 import { orderRules } from '../rules'
-import { claimKeyOf, type Line, type Order, type Owner } from './facts'
+import { claimKeyOf, type AuditTicketLine, type AuditOrder, type AuditClaimOwner } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
-import type { Read } from './read'
+import type { DecodedRecord } from './read'
 import { noteShiftCash } from './restore-notes'
 import { addTo, moneyOf } from './sums'
 
@@ -62,7 +62,7 @@ export const sellingNotes: NamedNote[] = [
     const { key, value } = read
     if (value.status === 'abandoned') book.facts.tombstones.add(key)
     else {
-      const order: Read<StoredOrder> = { ...read, value }
+      const order: DecodedRecord<StoredOrder> = { ...read, value }
       yield* violationsOf(orderRules, order)
       book.facts.orders.set(key, orderOf(order, book))
       noteShiftCash(value, book.facts)
@@ -77,7 +77,7 @@ export const sellingNotes: NamedNote[] = [
   }),
 ]
 
-function lineOf({ eventId, areaId, slot, ticketType, priceType }: TicketLine, { shared }: Notebook): Line {
+function lineOf({ eventId, areaId, slot, ticketType, priceType }: TicketLine, { shared }: Notebook): AuditTicketLine {
   return {
     eventId: shared(eventId),
     areaId: shared(areaId),
@@ -88,7 +88,7 @@ function lineOf({ eventId, areaId, slot, ticketType, priceType }: TicketLine, { 
 }
 
 /** In which state an order's claims are, or undefined when it keeps no places. */
-const claimStates: Record<StoredOrder['status'], Owner['claimState'] | undefined> = {
+const claimStates: Record<StoredOrder['status'], AuditClaimOwner['claimState'] | undefined> = {
   paying: 'reservation',
   reserved: 'reservation',
   sold: 'sale',
@@ -97,7 +97,7 @@ const claimStates: Record<StoredOrder['status'], Owner['claimState'] | undefined
   other: 'sale',
 }
 
-function orderOf({ key, value, createRevision }: Read<StoredOrder>, book: Notebook): Order {
+function orderOf({ key, value, createRevision }: DecodedRecord<StoredOrder>, book: Notebook): AuditOrder {
   const { orderId, number, status, terminalId, buyer, startedAt, currency, totalMinor } = value
   const exchangedMinor = (value.exchanges ?? []).reduce(
     (sum, { differenceMinor }) => sum + differenceMinor,
@@ -157,9 +157,9 @@ const byHandOf = (lines: readonly TicketLine[]) =>
   )
 
 /** The lines whose places were not refunded. A place bought again after its refund is included. */
-function withoutReturned(lines: Line[], refunds: StoredOrder['refunds']): Line[] {
+function withoutReturned(lines: AuditTicketLine[], refunds: StoredOrder['refunds']): AuditTicketLine[] {
   if (refunds.length === 0) return lines
-  const nameOf = ({ eventId, areaId, slot }: Pick<Line, 'eventId' | 'areaId' | 'slot'>) =>
+  const nameOf = ({ eventId, areaId, slot }: Pick<AuditTicketLine, 'eventId' | 'areaId' | 'slot'>) =>
     [eventId, areaId, slot].join()
   const returned = new Map<string, number>()
   for (const place of refunds.flatMap(refund => refund.lines))
@@ -180,7 +180,7 @@ function receiptsOf(moved: readonly { receipt?: string | undefined }[]): string[
  * Amounts debited from gift cards; credits are negative. Combined with a device payment, a gift card is debited when
  * that payment begins, so pending amounts count.
  */
-function giftPaymentsOf({ payments, refunds }: StoredOrder): Order['giftPayments'] {
+function giftPaymentsOf({ payments, refunds }: StoredOrder): AuditOrder['giftPayments'] {
   const taken = payments.filter(
     ({ method, status }) => method === 'gift' && ['pending', 'captured'].includes(status),
   )

@@ -1,21 +1,21 @@
-import type { Figures } from '#shared/drawers/posting'
-import type { Section } from '#shared/drawers/report'
+import type { PostingFigures } from '#shared/drawers/posting'
+import type { ShiftReportSection } from '#shared/drawers/report'
 import { isElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
-import type { Sums } from './drawer-facts'
+import type { AuditTotals } from './drawer-facts'
 
 /* Figures as lists of named amounts, so that any two can be compared by subtracting. */
 
-export type Amounts = Iterable<[name: string, amount: number]>
+export type NamedAmounts = Iterable<[name: string, amount: number]>
 
 export const sumOf = (rows: readonly { amountMinor: number }[]): number =>
   rows.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
 
-export const turnoverOf = ({ tickets, goods, feesMinor }: Figures): number =>
+export const turnoverOf = ({ tickets, goods, feesMinor }: PostingFigures): number =>
   sumOf(tickets) + sumOf(goods) + feesMinor
 
 /** Adds the amounts, `sign` times, to the sums of `id`. Sums that come to nothing are forgotten, to save memory. */
-export function addTo<Id>(all: Map<Id, Sums | null>, id: Id, sign: 1 | -1, amounts: Amounts): void {
+export function addTo<Id>(all: Map<Id, AuditTotals | null>, id: Id, sign: 1 | -1, amounts: NamedAmounts): void {
   if (all.get(id) === null) return
   const sums = all.get(id) ?? {}
   for (const [name, amount] of amounts) if (amount !== 0) sums[name] = (sums[name] ?? 0) + sign * amount
@@ -23,7 +23,7 @@ export function addTo<Id>(all: Map<Id, Sums | null>, id: Id, sign: 1 | -1, amoun
 }
 
 /** The sums that did not come to nothing, as text. */
-export const restOf = (sums: Sums | null | undefined): string =>
+export const restOf = (sums: AuditTotals | null | undefined): string =>
   Object.entries(sums ?? {})
     .flatMap(([name, amount]) => (amount === 0 ? [] : `${name}: ${amount}`))
     .join('; ')
@@ -31,13 +31,13 @@ export const restOf = (sums: Sums | null | undefined): string =>
 export function* tallyOf(
   name: string,
   { count, amountMinor }: { count: number; amountMinor: number },
-): Amounts {
+): NamedAmounts {
   yield [`${name} count`, count]
   yield [name, amountMinor]
 }
 
 /** Every figure of a posting, or of a report's section. */
-export function* amountsIn(figures: Figures & { currency: string }): Amounts {
+export function* amountsIn(figures: PostingFigures & { currency: string }): NamedAmounts {
   const { currency } = figures
   for (const row of figures.money) yield* tallyOf(`${currency} ${row.method} ${row.way}`, row)
   for (const row of figures.tickets) {
@@ -62,7 +62,7 @@ const plainFigures = [
 ] as const
 
 /** What a section of a Z report says. Its float is in no posting and no movement. */
-export function* amountsReported(section: Section, floatMinor: number): Amounts {
+export function* amountsReported(section: ShiftReportSection, floatMinor: number): NamedAmounts {
   const { currency, sellers, movements, expectedMinor = 0 } = section
   yield* amountsIn(section)
   for (const row of sellers) yield* tallyOf(`${currency} sold by ${row.username}`, row)
@@ -71,14 +71,14 @@ export function* amountsReported(section: Section, floatMinor: number): Amounts 
 }
 
 /** What a posting says of its order's money. */
-export function* moneyPosted(posting: Figures): Amounts {
+export function* moneyPosted(posting: PostingFigures): NamedAmounts {
   for (const { method, amountMinor } of posting.money) yield [method, amountMinor]
   yield ['rounding', posting.roundingMinor]
   yield ['turnover', turnoverOf(posting)]
 }
 
 /** The same, from the order. A charge that is due back is in the venue, and has bought nothing. */
-export function* moneyOf({ status, payments: every, refunds: all }: Order): Amounts {
+export function* moneyOf({ status, payments: every, refunds: all }: Order): NamedAmounts {
   const payments = every.filter(payment => !isElsewhere(payment))
   // What a guest has left as a donation stays in the drawer, and in the turnover.
   const refunds = all.filter(payment => payment.method !== 'donation')

@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
-import type { Read } from '../reading/read'
-import type { Rule } from '../rule'
+import type { DecodedRecord } from '../reading/read'
+import type { AuditRule } from '../rule'
 
-const orderCharges: Rule<Read<Order>> = {
+const orderCharges: AuditRule<DecodedRecord<Order>> = {
   name: 'order-charges',
   *findings({ key, value: { lines, discounts, fees, taxes } }) {
     const paid = lines.filter(({ priceMinor }) => priceMinor > 0)

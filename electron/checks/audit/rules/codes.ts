@@ -1,25 +1,25 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
 /** The states in which an order uses its voucher. A released order, or one without tickets, has returned that use. */
 const using = new Set(['paying', 'reserved', 'sold'])
 
 /** The amount that orders took from one code, and the keys of those orders. */
-type Taken = { keys: string[]; minor: number }
+type CodeRedemptions = { keys: string[]; minor: number }
 
-function take(taken: Map<string, Taken>, code: string, key: string, minor: number): void {
+function take(taken: Map<string, CodeRedemptions>, code: string, key: string, minor: number): void {
   const entry = taken.get(code) ?? { keys: [], minor: 0 }
   taken.set(code, entry)
   entry.keys.push(key)
   entry.minor += minor
 }
 
-const voucherUses: Rule<Facts> = {
+const voucherUses: AuditRule<Facts> = {
   name: 'voucher-uses',
   *findings({ orders, vouchers }) {
-    const taken = new Map<string, Taken>()
+    const taken = new Map<string, CodeRedemptions>()
     for (const { key, status, keeps, vouchers: codes } of orders.values())
       if (using.has(status) && keeps.length > 0) for (const code of codes) take(taken, code, key, 0)
     for (const [code, { keys }] of taken)
@@ -36,10 +36,10 @@ const voucherUses: Rule<Facts> = {
   },
 }
 
-const giftBalance: Rule<Facts> = {
+const giftBalance: AuditRule<Facts> = {
   name: 'gift-balance',
   *findings({ orders, gifts }) {
-    const taken = new Map<string, Taken>()
+    const taken = new Map<string, CodeRedemptions>()
     for (const { key, giftPayments } of orders.values())
       for (const { code, amountMinor } of giftPayments) take(taken, code, key, amountMinor)
     for (const [code, { keys }] of taken)
@@ -56,7 +56,7 @@ const giftBalance: Rule<Facts> = {
   },
 }
 
-const giftSold: Rule<Facts> = {
+const giftSold: AuditRule<Facts> = {
   name: 'gift-sold',
   *findings({ gifts, giftsSold }) {
     const paidFor = new Set<string>()

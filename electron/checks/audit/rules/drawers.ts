@@ -3,9 +3,9 @@ import { coded } from '#shared/languages/coded'
 import { keyspace, seriesKey } from '../../../data/keyspace'
 import { type DrawerFacts, markText } from '../reading/drawer-facts'
 import type { Facts } from '../reading/facts'
-import type { Read } from '../reading/read'
+import type { DecodedRecord } from '../reading/read'
 import { restOf } from '../reading/sums'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 import { gapsIn } from './numbers'
 import { recordHash } from './record-hash'
 
@@ -13,7 +13,7 @@ function withoutGaps(
   what: 'shift' | 'movement' | 'Z',
   last: 'lastShift' | 'lastMovement' | 'lastZ',
   givenIn: (facts: DrawerFacts) => { key: string; number: number }[],
-): Rule<Facts> {
+): AuditRule<Facts> {
   return {
     name: what === 'Z' ? 'z-numbers' : `${what}-numbers`,
     findings({ drawers }) {
@@ -32,7 +32,7 @@ export const drawerNumberRules = [
   withoutGaps('Z', 'lastZ', ({ zReports }) => zReports.map(({ key, z }) => ({ key, number: z }))),
 ]
 
-const zHash: Rule<Read<Closing>> = {
+const zHash: AuditRule<DecodedRecord<Closing>> = {
   name: 'z-hash',
   *findings({ key, text, value }) {
     if (recordHash(text, ['since', 'note', 'labels', 'approved']) !== value.hash)
@@ -43,7 +43,7 @@ const zHash: Rule<Read<Closing>> = {
 /** Checked for each Z report as it is read. */
 export const closingRules = [zHash]
 
-const zChain: Rule<Facts> = {
+const zChain: AuditRule<Facts> = {
   name: 'z-chain',
   *findings({ drawers: { zReports, last, closedHashes, skipped } }) {
     const hashes = new Map([[0, ''], ...zReports.map(({ z, hash }): [number, string] => [z, hash])])
@@ -63,7 +63,7 @@ const zChain: Rule<Facts> = {
   },
 }
 
-const movementRecord: Rule<Facts> = {
+const movementRecord: AuditRule<Facts> = {
   name: 'movement-record',
   *findings({ drawers: { movements, movementRecords } }) {
     const unmatched = new Map(
@@ -78,7 +78,7 @@ const movementRecord: Rule<Facts> = {
 
 export const drawerTrailRules = [zChain, movementRecord]
 
-const trayInTill: Rule<Facts> = {
+const trayInTill: AuditRule<Facts> = {
   name: 'tray-in-till',
   *findings({ drawers: { shifts, trays } }) {
     const unmatched = new Map(trays)
@@ -98,7 +98,7 @@ const trayInTill: Rule<Facts> = {
   },
 }
 
-const zFigures: Rule<Facts> = {
+const zFigures: AuditRule<Facts> = {
   name: 'z-figures',
   *findings({ drawers: { zReports, shiftSums } }) {
     for (const { key, shift } of zReports) {

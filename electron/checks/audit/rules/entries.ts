@@ -1,12 +1,12 @@
 import { coded } from '#shared/languages/coded'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-interface Entry {
+interface AuditDoorEntry {
   key: string
   value: { passages: readonly { scanId: string }[] }
 }
 
-const scanOnce: Rule<Entry> = {
+const scanOnce: AuditRule<AuditDoorEntry> = {
   name: 'scan-once',
   *findings({ key, value: { passages } }) {
     if (new Set(passages.map(({ scanId }) => scanId)).size < passages.length)

@@ -1,8 +1,8 @@
 import { coded } from '#shared/languages/coded'
 import { claimKeyOf, type Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-const basketLease: Rule<Facts> = {
+const basketLease: AuditRule<Facts> = {
   name: 'basket-lease',
   *findings({ baskets, claims }) {
     for (const { key, keeps, leaseId } of baskets.values())
@@ -17,7 +17,7 @@ const basketLease: Rule<Facts> = {
   },
 }
 
-const leaseOver: Rule<Facts> = {
+const leaseOver: AuditRule<Facts> = {
   name: 'lease-over',
   *findings({ baskets, claims, leasesOver }) {
     const hanging = new Map<string, string[]>([...leasesOver].map(leaseId => [leaseId, []]))

@@ -1,8 +1,8 @@
 import { coded } from '#shared/languages/coded'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-export const outboxIndex: Rule<Facts> = {
+export const outboxIndex: AuditRule<Facts> = {
   name: 'outbox-index',
   *findings({ outbox: { needed, found } }) {
     for (const [entry, key] of needed)

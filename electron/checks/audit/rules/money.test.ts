@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
-import type { Read } from '../reading/read'
+import type { DecodedRecord } from '../reading/read'
 import { violationsOf } from '../rule'
 import { moneyRules } from './money'
 
@@ -23,7 +23,7 @@ const refund = (amountMinor: number, lines: Order['refunds'][number]['lines'] = 
 })
 
 /** An order of 40.00 for one ticket. */
-const order = (fields: Partial<Order>): Read<Order> => ({
+const order = (fields: Partial<Order>): DecodedRecord<Order> => ({
   key: 'order:1',
   parts: ['1'],
   text: '',

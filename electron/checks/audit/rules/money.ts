@@ -3,13 +3,13 @@ import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { type Facts, ownersOf } from '../reading/facts'
-import type { Read } from '../reading/read'
-import type { Rule } from '../rule'
+import type { DecodedRecord } from '../reading/read'
+import type { AuditRule } from '../rule'
 
 const sum = (amounts: readonly { amountMinor: number }[]) =>
   amounts.reduce((total, { amountMinor }) => total + amountMinor, 0)
 
-const orderTotal: Rule<Read<Order>> = {
+const orderTotal: AuditRule<DecodedRecord<Order>> = {
   name: 'order-total',
   *findings({ key, value: { lines, goods = [], discounts, fees, taxes, totalMinor } }) {
     const linesMinor = [...lines, ...goods].reduce((total, { priceMinor }) => total + priceMinor, 0)
@@ -47,7 +47,7 @@ function whyNotPaid(order: Order, captured: number, returned: number): Message |
   }
 }
 
-const orderPaid: Rule<Read<Order>> = {
+const orderPaid: AuditRule<DecodedRecord<Order>> = {
   name: 'order-paid',
   *findings({ key, value: order }) {
     const captured = sum(order.payments.filter(({ status }) => status === 'captured'))
@@ -56,7 +56,7 @@ const orderPaid: Rule<Read<Order>> = {
   },
 }
 
-const cashTendered: Rule<Read<Order>> = {
+const cashTendered: AuditRule<DecodedRecord<Order>> = {
   name: 'cash-tendered',
   *findings({ key, value: { payments } }) {
     for (const { method, amountMinor, tenderedMinor = amountMinor } of payments)
@@ -65,7 +65,7 @@ const cashTendered: Rule<Read<Order>> = {
   },
 }
 
-const cardWaits: Rule<Read<Order>> = {
+const cardWaits: AuditRule<DecodedRecord<Order>> = {
   name: 'card-waits',
   *findings({ key, value: order }) {
     const { status } = order
@@ -79,7 +79,7 @@ const cardWaits: Rule<Read<Order>> = {
 /** Checked for each order as it is read. */
 export const moneyRules = [orderTotal, orderPaid, cashTendered, cardWaits]
 
-export const oneCurrency: Rule<Facts> = {
+export const oneCurrency: AuditRule<Facts> = {
   name: 'one-currency',
   *findings(facts) {
     for (const { key, currency, keeps } of ownersOf(facts))

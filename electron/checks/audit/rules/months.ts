@@ -1,8 +1,8 @@
 import { coded } from '#shared/languages/coded'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-export const monthSeal: Rule<Facts> = {
+export const monthSeal: AuditRule<Facts> = {
   name: 'month-seal',
   *findings({ months, monthRecords }) {
     for (const [key, hash] of months)

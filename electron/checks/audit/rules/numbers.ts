@@ -3,8 +3,8 @@ import { isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts, Skipped } from '../reading/facts'
-import type { Read } from '../reading/read'
-import type { Finding, Rule } from '../rule'
+import type { DecodedRecord } from '../reading/read'
+import type { RuleFinding, AuditRule } from '../rule'
 
 /** `T03-000123`: the till, and the number of its order. */
 const orderNumberForm = /^(.+)-((?!0+$)\d{6,})$/
@@ -14,7 +14,7 @@ const receiptForm = /^(.+)-R((?!0+$)\d{6,})$/
 /** `T03-I000012`: the till, and the number of its invoice. */
 const invoiceForm = /^(.+)-I((?!0+$)\d{6,})$/
 
-const orderNumber: Rule<Read<Order>> = {
+const orderNumber: AuditRule<DecodedRecord<Order>> = {
   name: 'order-number',
   *findings({ key, value: { number, terminalId } }) {
     if (orderNumberForm.exec(number)?.[1] !== terminalId)
@@ -22,7 +22,7 @@ const orderNumber: Rule<Read<Order>> = {
   },
 }
 
-const invoiceNumber: Rule<Read<Order>> = {
+const invoiceNumber: AuditRule<DecodedRecord<Order>> = {
   name: 'invoice-number',
   *findings({ key, value: { invoice, terminalId } }) {
     if (invoice && invoiceForm.exec(invoice.number)?.[1] !== terminalId)
@@ -30,7 +30,7 @@ const invoiceNumber: Rule<Read<Order>> = {
   },
 }
 
-const reservationEnd: Rule<Read<Order>> = {
+const reservationEnd: AuditRule<DecodedRecord<Order>> = {
   name: 'reservation-end',
   *findings({ key, value: { status, reservedUntil, invoice } }) {
     if (invoice && reservedUntil)
@@ -40,7 +40,7 @@ const reservationEnd: Rule<Read<Order>> = {
   },
 }
 
-const receiptGiven: Rule<Read<Order>> = {
+const receiptGiven: AuditRule<DecodedRecord<Order>> = {
   name: 'receipt-given',
   *findings({ key, value: { payments, refunds } }) {
     const taken = payments.filter(payment => payment.status === 'captured' && !isElsewhere(payment))
@@ -57,7 +57,7 @@ const receiptGiven: Rule<Read<Order>> = {
 /** Checked for each order as it is read. */
 export const numberFormRules = [orderNumber, invoiceNumber, reservationEnd, receiptGiven]
 
-const orderNumbers: Rule<Facts> = {
+const orderNumbers: AuditRule<Facts> = {
   name: 'order-numbers',
   *findings(facts) {
     const given = new Numbers()
@@ -67,7 +67,7 @@ const orderNumbers: Rule<Facts> = {
   },
 }
 
-const receiptNumbers: Rule<Facts> = {
+const receiptNumbers: AuditRule<Facts> = {
   name: 'receipt-numbers',
   *findings(facts) {
     const given = new Numbers()
@@ -77,7 +77,7 @@ const receiptNumbers: Rule<Facts> = {
   },
 }
 
-const invoiceNumbers: Rule<Facts> = {
+const invoiceNumbers: AuditRule<Facts> = {
   name: 'invoice-numbers',
   *findings(facts) {
     const given = new Numbers()
@@ -92,7 +92,7 @@ export const numberRules = [orderNumbers, receiptNumbers, invoiceNumbers]
 type AuditedSequences = Facts['allSequences'] extends Map<string, infer Value> ? Value : never
 
 /** A number with its order's key. Without a key: the skipped numbers from `from` to `n`. */
-interface Given {
+interface IssuedNumberRange {
   from: number
   n: number
   key?: string
@@ -100,7 +100,7 @@ interface Given {
 
 /** Numbers that terminals gave. */
 class Numbers {
-  readonly #byTerminal = new Map<string, Given[]>()
+  readonly #byTerminal = new Map<string, IssuedNumberRange[]>()
 
   /** Ignores a `text` that does not match `form`: another rule reports it. */
   add(form: RegExp, text: string, key: string): void {
@@ -115,7 +115,7 @@ class Numbers {
     { allSequences, skipped }: Facts,
     what: Skipped['kind'],
     lastOf: (sequences: AuditedSequences) => number,
-  ): Generator<Finding> {
+  ): Generator<RuleFinding> {
     for (const terminalId of new Set([...allSequences.keys(), ...this.#byTerminal.keys()])) {
       const sequences = allSequences.get(terminalId)
       const given = this.#byTerminal.get(terminalId) ?? []
@@ -129,12 +129,12 @@ class Numbers {
 
 /** Where `given`, in ascending order, is not 1, 2, 3… `last`. `lastKey` is the key that holds `last`. */
 export function* gapsIn(
-  given: readonly Given[],
+  given: readonly IssuedNumberRange[],
   last: number,
   lastKey: string,
   what: Skipped['kind'] | 'shift' | 'movement' | 'Z' | 'signature',
-): Generator<Finding> {
-  const none = (from: number, to: number): Finding => ({
+): Generator<RuleFinding> {
+  const none = (from: number, to: number): RuleFinding => ({
     keys: [lastKey],
     detail: coded.finding.numberMissing(
       coded.term[what](),
@@ -143,7 +143,7 @@ export function* gapsIn(
     ),
   })
   let reached = 0
-  let before: Given | undefined
+  let before: IssuedNumberRange | undefined
   for (const next of given) {
     if (next.from > reached + 1 && reached < last) yield none(reached + 1, Math.min(next.from - 1, last))
     reached = Math.max(reached, next.n)

@@ -1,11 +1,11 @@
 import { coded } from '#shared/languages/coded'
-import { type Claim, claimKeyOf, type Facts, type Line, ownerAt, ownersOf } from '../reading/facts'
-import type { Rule } from '../rule'
+import { type AuditClaim, claimKeyOf, type Facts, type AuditTicketLine, ownerAt, ownersOf } from '../reading/facts'
+import type { AuditRule } from '../rule'
 
-const isAt = (claim: Claim) => (line: Line) =>
+const isAt = (claim: AuditClaim) => (line: AuditTicketLine) =>
   line.slot === claim.slot && line.areaId === claim.areaId && line.eventId === claim.eventId
 
-const claimOwner: Rule<Facts> = {
+const claimOwner: AuditRule<Facts> = {
   name: 'claim-owner',
   *findings(facts) {
     for (const [key, claim] of facts.claims) {
@@ -20,7 +20,7 @@ const claimOwner: Rule<Facts> = {
 }
 
 /** The reverse check: from each owner to its claims. */
-export const ownerClaim: Rule<Facts> = {
+export const ownerClaim: AuditRule<Facts> = {
   name: 'owner-claim',
   *findings(facts) {
     for (const { key, keeps } of ownersOf(facts))
@@ -32,7 +32,7 @@ export const ownerClaim: Rule<Facts> = {
   },
 }
 
-const oneOwner: Rule<Facts> = {
+const oneOwner: AuditRule<Facts> = {
   name: 'one-owner',
   *findings(facts) {
     for (const { key, keeps } of ownersOf(facts)) {
@@ -54,7 +54,7 @@ const oneOwner: Rule<Facts> = {
   },
 }
 
-const claimAgrees: Rule<Facts> = {
+const claimAgrees: AuditRule<Facts> = {
   name: 'claim-agrees',
   *findings(facts) {
     for (const [key, claim] of facts.claims) {
@@ -70,7 +70,7 @@ const claimAgrees: Rule<Facts> = {
   },
 }
 
-const lostPlace: Rule<Facts> = {
+const lostPlace: AuditRule<Facts> = {
   name: 'lost-place',
   *findings({ claims, undecided }) {
     for (const [key, claim] of claims)
@@ -79,7 +79,7 @@ const lostPlace: Rule<Facts> = {
   },
 }
 
-const lentPlace: Rule<Facts> = {
+const lentPlace: AuditRule<Facts> = {
   name: 'lent-place',
   *findings({ lent, events }) {
     for (const [key, event] of lent)

@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-const emailAddress: Rule<Facts> = {
+const emailAddress: AuditRule<Facts> = {
   name: 'email-address',
   *findings({ addresses, users, customersMade }) {
     for (const [address, username] of addresses) {
@@ -24,7 +24,7 @@ const emailAddress: Rule<Facts> = {
 /** This many wrong PINs in a row lock the PIN. */
 const wrongPinsAtMost = 5
 
-const pinTrail: Rule<Facts> = {
+const pinTrail: AuditRule<Facts> = {
   name: 'pin-trail',
   *findings({ users, pinsSet, pinsLastTried }) {
     for (const [key, { hasPin, wrongPins }] of users) {
@@ -36,7 +36,7 @@ const pinTrail: Rule<Facts> = {
   },
 }
 
-const customerLinks: Rule<Facts> = {
+const customerLinks: AuditRule<Facts> = {
   name: 'customer-links',
   *findings({ links }) {
     for (const { from, to, back } of links.values())
@@ -44,7 +44,7 @@ const customerLinks: Rule<Facts> = {
   },
 }
 
-const erasure: Rule<Facts> = {
+const erasure: AuditRule<Facts> = {
   name: 'erasure',
   *findings({ halfErased, keptInvoices, orders }) {
     for (const key of halfErased) yield { keys: [key], detail: coded.finding.halfErased() }

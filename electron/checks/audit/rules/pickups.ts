@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-const pickupOrder: Rule<Facts> = {
+const pickupOrder: AuditRule<Facts> = {
   name: 'pickup-order',
   *findings({ orders, leftOrders }) {
     for (const orderId of leftOrders)
@@ -12,7 +12,7 @@ const pickupOrder: Rule<Facts> = {
   },
 }
 
-const paperOrder: Rule<Facts> = {
+const paperOrder: AuditRule<Facts> = {
   name: 'paper-order',
   *findings({ orders, papers }) {
     for (const [key, orderId] of papers)

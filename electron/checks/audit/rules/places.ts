@@ -1,26 +1,26 @@
 import { isAction } from '#shared/contract/actions'
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
-import { type Area, type Claim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
-import type { Rule } from '../rule'
+import { type AuditArea, type AuditClaim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
+import type { AuditRule } from '../rule'
 
-const areaOf = (facts: Facts, { eventId, areaId }: Claim): Area | undefined =>
+const areaOf = (facts: Facts, { eventId, areaId }: AuditClaim): AuditArea | undefined =>
   facts.areas.get(keyspace.area.key(eventId, areaId))
 
 /** The claims, without those of guests for whom an unfinished move keeps another seat. */
-function* settledClaims(facts: Facts): Generator<[key: string, claim: Claim]> {
+function* settledClaims(facts: Facts): Generator<[key: string, claim: AuditClaim]> {
   for (const [key, claim] of facts.claims) if (!isLeaving(facts, key, claim)) yield [key, claim]
 }
 
 /** A ticket keeps its type and price when a move gives its seat another zone, or gives it a seat of another zone. */
-const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: Claim) =>
+const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: AuditClaim) =>
   createRevision <= (movedAt.get(keyspace.event.key(eventId)) ?? 0)
 
 /** A lost sale may have been made on another plan than the one that it was brought back to. */
 const isBroughtBack = ({ orders }: Facts, owner: string) =>
   orders.get(owner)?.steps.some(({ action }) => isAction(action, 'brought-back')) ?? false
 
-const claimPlace: Rule<Facts> = {
+const claimPlace: AuditRule<Facts> = {
   name: 'claim-place',
   *findings(facts) {
     for (const [key, claim] of settledClaims(facts)) {
@@ -36,7 +36,7 @@ const claimPlace: Rule<Facts> = {
   },
 }
 
-const claimTicketType: Rule<Facts> = {
+const claimTicketType: AuditRule<Facts> = {
   name: 'claim-ticket-type',
   *findings(facts) {
     const offered = (typeKey: string, { priceTypes }: { priceTypes: string[] }) => [
@@ -62,10 +62,10 @@ const claimTicketType: Rule<Facts> = {
   },
 }
 
-const capacity: Rule<Facts> = {
+const capacity: AuditRule<Facts> = {
   name: 'capacity',
   *findings(facts) {
-    const claimed = new Map<Area, number>()
+    const claimed = new Map<AuditArea, number>()
     for (const [, claim] of settledClaims(facts)) {
       const area = areaOf(facts, claim)
       if (area) claimed.set(area, (claimed.get(area) ?? 0) + 1)
@@ -76,7 +76,7 @@ const capacity: Rule<Facts> = {
   },
 }
 
-const oneSpot: Rule<Facts> = {
+const oneSpot: AuditRule<Facts> = {
   name: 'one-spot',
   *findings(facts) {
     for (const [key, claim] of settledClaims(facts)) {
@@ -92,7 +92,7 @@ const oneSpot: Rule<Facts> = {
   },
 }
 
-const keptSeat: Rule<Facts> = {
+const keptSeat: AuditRule<Facts> = {
   name: 'kept-seat',
   *findings({ keptSeats, claims, moving }) {
     for (const key of keptSeats.values())
@@ -102,14 +102,14 @@ const keptSeat: Rule<Facts> = {
 }
 
 /** Whether the section exists in the version that the area names. Otherwise its seats cannot be checked. */
-function knowsSeats(facts: Facts, area: Area & { kind: 'seated' }): boolean {
+function knowsSeats(facts: Facts, area: AuditArea & { kind: 'seated' }): boolean {
   return facts.sections.get(area.sectionKey)?.version === area.sectionVersion
 }
 
 function sells(
   facts: Facts,
   type: { areaId: string | undefined; zones: string[] },
-  area: Area,
+  area: AuditArea,
   slot: number,
 ): boolean {
   if (area.kind === 'general-admission') return type.areaId === area.areaId

@@ -3,10 +3,10 @@ import { keyspace } from '../../../data/keyspace'
 import { auditPart } from '../../../data/keyspace/audit-chain'
 import type { Facts } from '../reading/facts'
 import { restOf, sumOf, turnoverOf } from '../reading/sums'
-import type { Rule } from '../rule'
-import type { Link } from './trail'
+import type { AuditRule } from '../rule'
+import type { AuditTrailLink } from './trail'
 
-const postingBalance: Rule<Link> = {
+const postingBalance: AuditRule<AuditTrailLink> = {
   name: 'posting-balance',
   *findings({ record: { key, value } }) {
     const { posting } = value
@@ -17,7 +17,7 @@ const postingBalance: Rule<Link> = {
   },
 }
 
-const runningTotal: Rule<Link> = {
+const runningTotal: AuditRule<AuditTrailLink> = {
   name: 'running-total',
   *findings({ record: { key, value }, running }) {
     const { posting, terminalId } = value
@@ -31,7 +31,7 @@ const runningTotal: Rule<Link> = {
 /** Checked for each audit record as it is read. */
 export const postingLinkRules = [postingBalance, runningTotal]
 
-const postingStint: Rule<Facts> = {
+const postingStint: AuditRule<Facts> = {
   name: 'posting-stint',
   *findings({ drawers: { shifts, postedIn } }) {
     const byNumber = new Map(shifts.map(shift => [shift.number, shift]))
@@ -50,7 +50,7 @@ const postingStint: Rule<Facts> = {
   },
 }
 
-const orderPostings: Rule<Facts> = {
+const orderPostings: AuditRule<Facts> = {
   name: 'order-postings',
   *findings({ drawers: { orderSums } }) {
     for (const [key, sums] of orderSums) {

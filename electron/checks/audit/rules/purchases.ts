@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace, noEvent } from '../../../data/keyspace'
-import { type Facts, type Order, purchaseText } from '../reading/facts'
-import type { Rule } from '../rule'
+import { type Facts, type AuditOrder, purchaseText } from '../reading/facts'
+import type { AuditRule } from '../rule'
 
-const purchaseIndex: Rule<Facts> = {
+const purchaseIndex: AuditRule<Facts> = {
   name: 'purchase-index',
   *findings({ orders, purchases }) {
     const expected = new Set<string>()
@@ -23,7 +23,7 @@ const purchaseIndex: Rule<Facts> = {
 }
 
 /** The purchases that an order must have, one per event, with their expected texts. */
-function* purchasesOf(order: Order): Generator<[purchaseKey: string, text: string]> {
+function* purchasesOf(order: AuditOrder): Generator<[purchaseKey: string, text: string]> {
   const { buyer, orderId, startedAt: at, lines } = order
   if (buyer === undefined) return
   for (const eventId of order.isListedWithoutEvent ? [noEvent] : new Set(lines.map(line => line.eventId))) {

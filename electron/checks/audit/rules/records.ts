@@ -3,9 +3,9 @@ import { coded } from '#shared/languages/coded'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { keyspace } from '../../../data/keyspace'
 import { byHandText, type Facts, ownersOf } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-const numberRecord: Rule<Facts> = {
+const numberRecord: AuditRule<Facts> = {
   name: 'number-record',
   *findings({ orders, numberRecords, chains, allSequences, evidence }) {
     for (const { key, number, receipts, invoice, createRevision, terminalId } of orders.values())
@@ -34,7 +34,7 @@ const numberRecord: Rule<Facts> = {
   },
 }
 
-const orderSteps: Rule<Facts> = {
+const orderSteps: AuditRule<Facts> = {
   name: 'order-steps',
   *findings({ orders, steps }) {
     for (const { key, steps: said } of orders.values())
@@ -52,7 +52,7 @@ const orderSteps: Rule<Facts> = {
   },
 }
 
-const priceByHand: Rule<Facts> = {
+const priceByHand: AuditRule<Facts> = {
   name: 'price-by-hand',
   *findings(facts) {
     for (const { key, byHand } of ownersOf(facts))

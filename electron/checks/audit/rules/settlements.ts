@@ -1,9 +1,9 @@
 import type { Settlement } from '#shared/drawers/settlement'
 import { coded } from '#shared/languages/coded'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-const settlementSeal: Rule<Facts> = {
+const settlementSeal: AuditRule<Facts> = {
   name: 'settlement-seal',
   *findings({ drawers: { settlements, settlementRecords } }) {
     const unmatched = new Map(settlementRecords)
@@ -15,7 +15,7 @@ const settlementSeal: Rule<Facts> = {
   },
 }
 
-const settlementOrder: Rule<Facts> = {
+const settlementOrder: AuditRule<Facts> = {
   name: 'settlement-order',
   *findings({ drawers: { settlements, skipped } }) {
     const after = (series: string, n: number): number => {
@@ -71,7 +71,7 @@ function pricesFit({ sales }: Settlement, papers: readonly Settlement[]): boolea
   )
 }
 
-const settlementSums: Rule<Facts> = {
+const settlementSums: AuditRule<Facts> = {
   name: 'settlement-sums',
   *findings({ drawers: { settlements, movements } }) {
     const paidOut = new Map(movements.map(({ number, toPromoter }) => [number, toPromoter]))

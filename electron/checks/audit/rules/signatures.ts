@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 import { gapsIn } from './numbers'
 
-const signaturePaper: Rule<Facts> = {
+const signaturePaper: AuditRule<Facts> = {
   name: 'signature-paper',
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, record, hash } of signing.signatures) {
@@ -18,7 +18,7 @@ const signaturePaper: Rule<Facts> = {
   },
 }
 
-const signatureValue: Rule<Facts> = {
+const signatureValue: AuditRule<Facts> = {
   name: 'signature-value',
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, signed, at, hash } of signing.signatures) {
@@ -31,7 +31,7 @@ const signatureValue: Rule<Facts> = {
   },
 }
 
-const signatureCounters: Rule<Facts> = {
+const signatureCounters: AuditRule<Facts> = {
   name: 'signature-counters',
   *findings({ drawers: { signing } }) {
     const tills = signing.signatures.map(({ terminalId }) => terminalId)

@@ -1,13 +1,13 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace, type StoredShown } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
 const kinds = ['held', 'reserved', 'sold', 'blocked'] as const
 const nothing = [0, 0, 0, 0] as const
 
 /** Checked only when the terminals were asked. */
-export const terminalCounts: Rule<Facts> = {
+export const terminalCounts: AuditRule<Facts> = {
   name: 'terminal-counts',
   *findings({ taken, shown, eventStarts }) {
     for (const { terminalId, taken: areas, unloadedUntil = '' } of shown) {

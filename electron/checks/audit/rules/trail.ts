@@ -2,16 +2,16 @@ import type { ActionName } from '#shared/contract/actions'
 import { coded } from '#shared/languages/coded'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { type AuditRecord, keyspace } from '../../../data/keyspace'
-import { type ChainEnd, type Facts, type Given, nothingGiven } from '../reading/facts'
-import type { Read } from '../reading/read'
-import type { Rule } from '../rule'
+import { type ChainEnd, type Facts, type IssuedNumbers, nothingGiven } from '../reading/facts'
+import type { DecodedRecord } from '../reading/read'
+import type { AuditRule } from '../rule'
 import { recordHash } from './record-hash'
 
 /** An audit record and the one before it in its terminal's chain. */
-export interface Link {
+export interface AuditTrailLink {
   evidence: Facts['evidence']
   running: Facts['drawers']['running']
-  record: Read<AuditRecord>
+  record: DecodedRecord<AuditRecord>
   /** Undefined for the first record found. */
   before: ChainEnd | undefined
 }
@@ -20,9 +20,9 @@ export interface Link {
 const noRecord: ChainEnd = { key: '', createRevision: 0, n: 0, hash: '', given: nothingGiven }
 
 /** The number that a record has in its key. */
-export const numberOf = ({ parts }: Read<AuditRecord>) => Number(parts[1])
+export const numberOf = ({ parts }: DecodedRecord<AuditRecord>) => Number(parts[1])
 
-const auditChain: Rule<Link> = {
+const auditChain: AuditRule<AuditTrailLink> = {
   name: 'audit-chain',
   *findings({ record, before = noRecord }) {
     const { key, value, text } = record
@@ -36,7 +36,7 @@ const auditChain: Rule<Link> = {
 /** The action that a terminal records when it skips numbers whose orders were lost in a restore. */
 export const skipping: ActionName = 'numbers-skipped'
 
-const auditNumbers: Rule<Link> = {
+const auditNumbers: AuditRule<AuditTrailLink> = {
   name: 'audit-numbers',
   *findings({ evidence, record, before = noRecord }) {
     const { key, value } = record
@@ -60,14 +60,14 @@ const auditNumbers: Rule<Link> = {
 }
 
 /** The last numbers issued when a record was written. */
-export function givenBy({ numbers }: AuditRecord): Given {
+export function givenBy({ numbers }: AuditRecord): IssuedNumbers {
   return { ...nothingGiven, ...numbers, invoice: numbers?.invoice ?? 0 }
 }
 
 /** Checked for each link as the records are read. */
 export const chainRules = [auditChain, auditNumbers]
 
-const auditSequences: Rule<Facts> = {
+const auditSequences: AuditRule<Facts> = {
   name: 'audit-ledger',
   *findings({ allSequences, chains }) {
     for (const terminalId of new Set([...allSequences.keys(), ...chains.keys()])) {
@@ -83,7 +83,7 @@ const auditSequences: Rule<Facts> = {
   },
 }
 
-const saleAudit: Rule<Facts> = {
+const saleAudit: AuditRule<Facts> = {
   name: 'sale-audit',
   *findings({ orders, sales }) {
     for (const { key, status, soldBy, soldForMinor } of orders.values()) {

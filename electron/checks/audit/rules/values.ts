@@ -1,7 +1,7 @@
 import { coded } from '#shared/languages/coded'
 import type { Aggregate, Decoded } from '../../../data/keyspace'
-import type { Read } from '../reading/read'
-import type { Rule } from '../rule'
+import type { DecodedRecord } from '../reading/read'
+import type { AuditRule } from '../rule'
 
 /** A key that has not been checked yet. */
 export interface Raw {
@@ -10,14 +10,14 @@ export interface Raw {
   decoded: Decoded<unknown> | undefined
 }
 
-const unknownKey: Rule<Raw> = {
+const unknownKey: AuditRule<Raw> = {
   name: 'unknown-key',
   *findings({ key, decoded }) {
     if (!decoded) yield { keys: [key], detail: coded.finding.unknownKind() }
   },
 }
 
-const unreadableValue: Rule<Raw> = {
+const unreadableValue: AuditRule<Raw> = {
   name: 'unreadable-value',
   *findings({ key, decoded }) {
     if (decoded && !decoded.ok) yield { keys: [key], detail: `${decoded.problem}: ${decoded.detail}` }
@@ -28,9 +28,9 @@ const unreadableValue: Rule<Raw> = {
 export const rawRules = [unknownKey, unreadableValue]
 
 /** A value that can be read, and its kind. */
-export type Typed = Read<unknown> & { kind: Aggregate }
+export type AggregateRecord = DecodedRecord<unknown> & { kind: Aggregate }
 
-const keyForm: Rule<Typed> = {
+const keyForm: AuditRule<AggregateRecord> = {
   name: 'key-form',
   *findings({ key, kind, parts }) {
     const { digits } = kind.traits
@@ -42,7 +42,7 @@ const keyForm: Rule<Typed> = {
   },
 }
 
-const keyAndValue: Rule<Typed> = {
+const keyAndValue: AuditRule<AggregateRecord> = {
   name: 'key-and-value',
   *findings({ key, kind, parts, value }) {
     for (const field of kind.traits.repeats) {
@@ -55,11 +55,11 @@ const keyAndValue: Rule<Typed> = {
 }
 
 /** Among claims, only holds do. */
-function endsByItself({ kind, value }: Typed): boolean {
+function endsByItself({ kind, value }: AggregateRecord): boolean {
   return kind.traits.onLease || (kind.name === 'claim' && (value as { state: string }).state === 'hold')
 }
 
-const permanentOnLease: Rule<Typed> = {
+const permanentOnLease: AuditRule<AggregateRecord> = {
   name: 'permanent-on-lease',
   *findings(read) {
     if (read.leaseId !== undefined && !endsByItself(read))
@@ -67,7 +67,7 @@ const permanentOnLease: Rule<Typed> = {
   },
 }
 
-const withoutLease: Rule<Typed> = {
+const withoutLease: AuditRule<AggregateRecord> = {
   name: 'without-lease',
   *findings(read) {
     if (read.leaseId === undefined && endsByItself(read))

@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-const venueReferences: Rule<Facts> = {
+const venueReferences: AuditRule<Facts> = {
   name: 'house-references',
   *findings({ events, areas, sections, ticketTypes }) {
     for (const area of areas.values()) {
@@ -27,7 +27,7 @@ const venueReferences: Rule<Facts> = {
   },
 }
 
-const planReferences: Rule<Facts> = {
+const planReferences: AuditRule<Facts> = {
   name: 'plan-references',
   *findings({ eventPlans, plans, sections }) {
     for (const [key, planKey] of eventPlans) {
@@ -42,7 +42,7 @@ const planReferences: Rule<Facts> = {
   },
 }
 
-const importGone: Rule<Facts> = {
+const importGone: AuditRule<Facts> = {
   name: 'import-gone',
   *findings({ importsTakenBack, allSequences }) {
     for (const id of importsTakenBack.filter(id => allSequences.has(id)))

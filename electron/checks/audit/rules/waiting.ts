@@ -1,9 +1,9 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
-import type { Rule } from '../rule'
+import type { AuditRule } from '../rule'
 
-export const offerOrder: Rule<Facts> = {
+export const offerOrder: AuditRule<Facts> = {
   name: 'offer-order',
   *findings({ orders, offers }) {
     for (const [key, orderId] of offers)

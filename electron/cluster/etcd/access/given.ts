@@ -21,14 +21,14 @@ export const accessHelp = `  --endpoints URLS   the cluster's client URLs, separ
   --namespace NAME   the prefix for every key (default: ticketcd/)
 You can also set these as environment variables: TICKETCD_ENDPOINTS, TICKETCD_CACERT and so on.`
 
-type Given = { readonly [name in keyof typeof accessOptions]?: string | boolean | undefined }
+type AccessFlagValues = { readonly [name in keyof typeof accessOptions]?: string | boolean | undefined }
 
 /**
  * Reads how to reach the cluster from the flags, falling back to the environment. Files are read at once.
  * @throws AccessFailure that names the flag or the variable, and the file
  */
-export function givenAccess(flags: Given, environment: NodeJS.ProcessEnv = process.env): ClusterAccess {
-  const find = (name: keyof typeof accessOptions): Said | undefined => {
+export function givenAccess(flags: AccessFlagValues, environment: NodeJS.ProcessEnv = process.env): ClusterAccess {
+  const find = (name: keyof typeof accessOptions): SourcedSetting | undefined => {
     const flag = flags[name]
     if (typeof flag === 'string') return { by: `--${name}`, text: flag }
     const variable = `TICKETCD_${name.toUpperCase().replaceAll('-', '_')}`
@@ -45,13 +45,13 @@ export function givenAccess(flags: Given, environment: NodeJS.ProcessEnv = proce
 }
 
 /** A value, and the flag or variable that supplied it. */
-interface Said {
+interface SourcedSetting {
   by: string
   text: string
 }
 
 function credentialsOf(
-  find: (name: keyof typeof accessOptions) => Said | undefined,
+  find: (name: keyof typeof accessOptions) => SourcedSetting | undefined,
   environment: NodeJS.ProcessEnv,
 ): Credentials {
   const authority = pemOf(find('cacert'), certificateProblem)
@@ -87,7 +87,7 @@ const pemSentences: Record<PemProblem, string> = {
   'not-its-key': 'does not belong to this certificate',
 }
 
-function pemOf(said: Said | undefined, problemOf: (pem: string) => PemProblem | undefined) {
+function pemOf(said: SourcedSetting | undefined, problemOf: (pem: string) => PemProblem | undefined) {
   if (!said) return undefined
   const pem = readText(said)
   const problem = problemOf(pem)
@@ -95,7 +95,7 @@ function pemOf(said: Said | undefined, problemOf: (pem: string) => PemProblem | 
   return pem
 }
 
-function readText({ by, text: path }: Said): string {
+function readText({ by, text: path }: SourcedSetting): string {
   try {
     return readFileSync(path, 'utf8')
   } catch (error) {
@@ -110,7 +110,7 @@ function readText({ by, text: path }: Said): string {
   }
 }
 
-function endpointsOf({ by, text }: Said): string[] {
+function endpointsOf({ by, text }: SourcedSetting): string[] {
   return text.split(',').map(part => {
     const endpoint = part.trim()
     if (!isEndpoint(endpoint))

@@ -17,7 +17,7 @@ import { requireRoom } from './room'
 
 const appliesWithinMs = 120_000
 
-interface Options {
+interface NodeCopyOptions {
   binary: EtcdBinary
   log: Log
 }
@@ -27,7 +27,7 @@ interface Options {
  * @param dataPath the node's `data-dir`
  * @throws BackupFailure `full`…, or an Error where the data does not start
  */
-export async function snapshotNode(dataPath: string, path: string, options: Options): Promise<void> {
+export async function snapshotNode(dataPath: string, path: string, options: NodeCopyOptions): Promise<void> {
   const home = await mkdtemp(join(dirname(path), 'node-'))
   try {
     await requireRoom(home, await folderBytes(dataPath))
@@ -48,7 +48,7 @@ export async function snapshotDatabase(dataPath: string, path: string): Promise<
 }
 
 /** Runs the node alone until its database has the entry at `index`. Without a leader, it serves only its metrics. */
-async function applyLog(home: string, index: number, { binary, log }: Options): Promise<void> {
+async function applyLog(home: string, index: number, { binary, log }: NodeCopyOptions): Promise<void> {
   const [client, peer, metrics = ''] = (await drawPorts(3)).map(port => `http://${loopback}:${port}`)
   const owner = await identifySelf()
   const flags = {

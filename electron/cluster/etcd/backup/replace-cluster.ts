@@ -39,7 +39,7 @@ const plan = z.object({
   /** Data to deliver to the new cluster. Only the caller that prepares the replacement knows its shape. */
   owed: z.unknown().optional(),
 })
-type Plan = z.infer<typeof plan>
+type ClusterReplacementPlan = z.infer<typeof plan>
 
 const debt = plan.pick({ v: true, token: true, owed: true })
 
@@ -91,7 +91,7 @@ export async function prepareReplacement(
     const skip = revisionsToSkip(at, options)
     await restoreMembers(snapshot, { ...known, token }, join(dataDir, ready), { ...options, skip })
     const owed = options.owed?.(asidePath)
-    const planned: Plan = { v: 1, by, token, tokenBefore: known.token, ready, aside, owed }
+    const planned: ClusterReplacementPlan = { v: 1, by, token, tokenBefore: known.token, ready, aside, owed }
     await writeWhole(planPath(dataDir), JSON.stringify(planned))
   } catch (error) {
     await undoReplacement(dataDir, log)
@@ -135,7 +135,7 @@ export async function startReplaced<T extends { stop(): Promise<void> }>(
   }
 }
 
-async function replace(dataDir: string, { ready, aside, token }: Plan): Promise<void> {
+async function replace(dataDir: string, { ready, aside, token }: ClusterReplacementPlan): Promise<void> {
   const current = currentPath(dataDir)
   if (aside) await rename(current, join(dataDir, aside))
   await rename(join(dataDir, ready), current)

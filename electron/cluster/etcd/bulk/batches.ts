@@ -1,5 +1,5 @@
 /** A key and the text to store under it. */
-export interface Entry {
+export interface BulkEntry {
   key: string
   value: string
 }
@@ -11,8 +11,8 @@ const maxBatchBytes = 1_000_000
  * Cuts a stream into what one transaction carries: at most `maxKeys` entries and about a megabyte. The same stream is
  * always cut at the same places.
  */
-export function* batchesOf(entries: Iterable<Entry>, maxKeys: number): Generator<Entry[]> {
-  let batch: Entry[] = []
+export function* batchesOf(entries: Iterable<BulkEntry>, maxKeys: number): Generator<BulkEntry[]> {
+  let batch: BulkEntry[] = []
   let bytes = 0
   for (const entry of entries) {
     const size = 2 * Buffer.byteLength(entry.key) + Buffer.byteLength(entry.value)

@@ -4,9 +4,9 @@ import { eventually } from '../../../tools/testing/patience'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 import type { Connection, KeyValue } from '../model'
 import { put } from '../txn'
-import { type Entry, KeyTaken, writeAll } from './index'
+import { type BulkEntry, KeyTaken, writeAll } from './index'
 
-const entries = (count: number): Entry[] =>
+const entries = (count: number): BulkEntry[] =>
   Array.from({ length: count }, (_, n) => ({
     key: `item:${String(n).padStart(6, '0')}`,
     value: `value ${n}`,
@@ -21,7 +21,7 @@ async function stored(connection: Connection): Promise<KeyValue[]> {
 }
 
 /** Every entry is there, and was written exactly once. */
-async function expectWrittenOnce(connection: Connection, expected: readonly Entry[]) {
+async function expectWrittenOnce(connection: Connection, expected: readonly BulkEntry[]) {
   const found = await stored(connection)
   expect(found.map(({ key, value }) => ({ key, value }))).toEqual(expected)
   expect(found.every(({ version }) => version === 1)).toBe(true)

@@ -2,10 +2,10 @@ import { setImmediate as immediate } from 'node:timers/promises'
 import type { Connection, Op } from '../model'
 import { absent, get, put, valueAt } from '../txn'
 import { drawnAhead } from './ahead'
-import { batchesOf, type Entry } from './batches'
+import { batchesOf, type BulkEntry } from './batches'
 import { sendUntilAnswered } from './patient'
 
-export type { Entry } from './batches'
+export type { BulkEntry } from './batches'
 export { sendUntilAnswered } from './patient'
 
 /** etcd's `--max-txn-ops`. */
@@ -23,7 +23,7 @@ export class KeyTaken extends Error {
 export interface BulkOptions {
   connection: Connection
   /** No key may repeat. A resumed run must pass exactly the same stream. */
-  entries: Iterable<Entry>
+  entries: Iterable<BulkEntry>
   /** A key, written with the batches, that counts the leading batches known to be stored. The caller deletes it. */
   marker?: { key: string; encode(batchesDone: number): string } | undefined
   /** From the marker of an earlier run: this many batches are skipped. */
@@ -58,7 +58,7 @@ export async function writeAll(options: BulkOptions): Promise<BulkResult> {
   const result: BulkResult = { outcome: 'stopped', written: 0, keys: 0 }
   let failed = false
 
-  const write = async (batchNumber: number, batch: readonly Entry[]) => {
+  const write = async (batchNumber: number, batch: readonly BulkEntry[]) => {
     if (batchNumber < batchesDone) await immediate()
     else {
       const note = marker ? [put(marker.key, marker.encode(done.count()))] : []
@@ -94,8 +94,8 @@ export async function writeAll(options: BulkOptions): Promise<BulkResult> {
 /** @returns whether this call created the batch; false if all its keys already had these values. */
 async function create(
   connection: Connection,
-  batch: readonly Entry[],
-  compared: readonly Entry[],
+  batch: readonly BulkEntry[],
+  compared: readonly BulkEntry[],
   note: readonly Op[],
 ): Promise<boolean> {
   const { succeeded } = await sendUntilAnswered(connection, {
@@ -109,7 +109,7 @@ async function create(
   })
   const values = batch.map((_, index) => valueAt(found.results, index)?.value)
   if (batch.every(({ value }, index) => value === values[index])) return false
-  const isOther = ({ value }: Entry, index: number) => values[index] !== undefined && values[index] !== value
+  const isOther = ({ value }: BulkEntry, index: number) => values[index] !== undefined && values[index] !== value
   const taken = batch.find(isOther) ?? batch.find((_, index) => values[index] !== undefined)
   if (taken) throw new KeyTaken(taken.key)
   // The conflicting key was deleted in the meantime.

@@ -126,13 +126,13 @@ async function make(request: CertificateRequest): Promise<KeyPair> {
   }
 }
 
-type Key = webcrypto.CryptoKey
+type CertificateKey = webcrypto.CryptoKey
 
 /** @returns the certificate of `publicKey`, PEM */
 async function certify(
   { name, validity, authority, usage, extensions }: CertificateRequest,
-  publicKey: Key,
-  signer: Key,
+  publicKey: CertificateKey,
+  signer: CertificateKey,
 ): Promise<string> {
   const issuer = authority && Certificate.fromBER(new X509Certificate(authority.certificate).raw)
   const certificate = new Certificate()

@@ -7,7 +7,7 @@ import {
   demandSignIn,
   type SecuredNode,
   startSecuredNode,
-  type Users,
+  type EtcdUsers,
 } from '../../../tools/testing/secured-node'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 import type { Credentials } from '../access/model'
@@ -158,7 +158,7 @@ describe('certificates', () => {
 
 describe('users', () => {
   let node: SecuredNode
-  let users: Users
+  let users: EtcdUsers
   beforeAll(async () => {
     node = await startSecuredNode()
     users = await demandSignIn(node, { till: 'secret', guest: 'secret' })

@@ -4,7 +4,7 @@ import { isIP } from 'node:net'
 import { connect, type TLSSocket } from 'node:tls'
 import type { Credentials } from '../access/model'
 import { type Deadline, Found } from './problem'
-import type { Address } from './route'
+import type { HostAndPort } from './route'
 
 /** The opening of an HTTP/2 client: the preface and an empty SETTINGS frame (RFC 9113, 3.4). */
 const greeting = Buffer.concat([
@@ -14,7 +14,7 @@ const greeting = Buffer.concat([
 
 /** Both sides show their certificates. @throws Found */
 export async function checkCertificates(
-  address: Address,
+  address: HostAndPort,
   credentials: Credentials,
   deadline: Deadline,
 ): Promise<void> {
@@ -40,7 +40,7 @@ export async function checkCertificates(
 }
 
 /** Whether a port that was given as plain HTTP speaks TLS. */
-export async function speaksTls(address: Address, deadline: Deadline): Promise<boolean> {
+export async function speaksTls(address: HostAndPort, deadline: Deadline): Promise<boolean> {
   const socket = open(address, {})
   try {
     await deadline.within(once(socket, 'secureConnect'), new Found('silent'))
@@ -52,7 +52,7 @@ export async function speaksTls(address: Address, deadline: Deadline): Promise<b
   }
 }
 
-function open({ host, port }: Address, { authority, certificate, key }: Credentials): TLSSocket {
+function open({ host, port }: HostAndPort, { authority, certificate, key }: Credentials): TLSSocket {
   const socket = connect({
     host,
     port,

@@ -56,10 +56,10 @@ export async function introduce(
   }
 }
 
-type Call = { deadline: number }
+type CallDeadline = { deadline: number }
 
 /** The node answers this itself, so it works without a leader. */
-async function versionOf(nobody: Etcd3, host: string, call: Call): Promise<string | undefined> {
+async function versionOf(nobody: Etcd3, host: string, call: CallDeadline): Promise<string | undefined> {
   const status = await nobody.maintenance.status({ ...call, interceptors: [] }).catch((error: unknown) => {
     if (/etcdserver: |auth: /.test(messageOf(error))) return undefined
     throw /DEADLINE_EXCEEDED/.test(messageOf(error)) ? new Found('silent', host) : new Found('not-etcd')
@@ -69,14 +69,14 @@ async function versionOf(nobody: Etcd3, host: string, call: Call): Promise<strin
 }
 
 /** Signs in with an empty name: the error reveals whether authentication is enabled. */
-async function asksForUsers(nobody: Etcd3, call: Call): Promise<boolean> {
+async function asksForUsers(nobody: Etcd3, call: CallDeadline): Promise<boolean> {
   const answer = await nobody.auth.authenticate({ name: '', password: '' }, call).then(() => '', messageOf)
   if (/authentication is not enabled/.test(answer)) return false
   if (/authentication failed|user name is empty/.test(answer)) return true
   throw new Found('no-leader')
 }
 
-async function tryRights(somebody: Etcd3, namespace: string, call: () => Call): Promise<string> {
+async function tryRights(somebody: Etcd3, namespace: string, call: () => CallDeadline): Promise<string> {
   const wire = wireFor(namespace)
   const because = (code: 'may-not-read' | 'may-not-write') => (error: unknown) => {
     const message = messageOf(error)

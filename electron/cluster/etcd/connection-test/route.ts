@@ -4,19 +4,19 @@ import { connect } from 'node:net'
 import { type Deadline, Found } from './problem'
 
 /** Where a node listens. */
-export interface Address {
+export interface HostAndPort {
   host: string
   port: number
 }
 
-export function addressOf(endpoint: string): Address {
+export function addressOf(endpoint: string): HostAndPort {
   const { hostname, port, protocol } = new URL(endpoint)
   // `URL` keeps an IPv6 address in brackets, and drops the default port of a scheme.
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (protocol === 'https:' ? 443 : 80) }
 }
 
 /** Finds the computer and opens a connection to its port. @throws Found */
-export async function findRoute({ host, port }: Address, deadline: Deadline): Promise<void> {
+export async function findRoute({ host, port }: HostAndPort, deadline: Deadline): Promise<void> {
   const unanswered = new Found('name-unanswered', host)
   await deadline.within(lookup(host), unanswered).catch((error: NodeJS.ErrnoException) => {
     throw error.code === 'ENOTFOUND' ? new Found('name-unknown', host) : unanswered

@@ -1,5 +1,5 @@
 import protobuf from 'protobufjs/minimal.js'
-import type { Change, KeyValue, RangeResult } from '../model'
+import type { KeyValueChange, KeyValue, RangeResult } from '../model'
 
 /** etcd's WatchResponse in the types of model.ts. */
 export interface WatchMessage {
@@ -12,7 +12,7 @@ export interface WatchMessage {
   cancelReason: string
   /** More of the last revision follows. */
   fragment: boolean
-  changes: Change[]
+  changes: KeyValueChange[]
 }
 
 /**
@@ -67,7 +67,7 @@ export function answerReaders(namespace: string) {
     return kv
   }
 
-  function change(reader: protobuf.Reader): Change {
+  function change(reader: protobuf.Reader): KeyValueChange {
     let isDelete = false
     let kv: KeyValue | undefined
     let former: KeyValue | undefined
@@ -81,7 +81,7 @@ export function answerReaders(namespace: string) {
     }
     if (!kv) throw new Error('etcd told of a change without its key')
     const { key, modRevision: revision } = kv
-    const read: Change = isDelete ? { type: 'delete', key, revision } : { type: 'put', key, kv, revision }
+    const read: KeyValueChange = isDelete ? { type: 'delete', key, revision } : { type: 'put', key, kv, revision }
     return former ? { ...read, former } : read
   }
 

@@ -1,5 +1,5 @@
 import type { IAlarmMember as Alarm } from 'etcd3'
-import { type ClusterCare, ClusterFailure, type Member } from '../model'
+import { type ClusterCare, ClusterFailure, type EtcdMember } from '../model'
 import { classify } from './classify'
 import type { Host } from './host'
 import type { Hosts } from './hosts'
@@ -13,7 +13,7 @@ const { bulk, defragment } = limits.deadlineMs
 const decimal = (memberId: string): string => BigInt(`0x${memberId}`).toString()
 
 /** @param onMembers called with each member list that is read */
-export function careOf(hosts: Hosts, onMembers: (members: readonly Member[]) => void): ClusterCare {
+export function careOf(hosts: Hosts, onMembers: (members: readonly EtcdMember[]) => void): ClusterCare {
   const hostAt = (endpoint: string): Host => {
     const host = hosts.all.find(each => each.endpoint === endpoint)
     if (!host) throw new ClusterFailure('refused', `${endpoint} is no endpoint of this connection`)

@@ -3,9 +3,9 @@ import { ClusterFailure } from '../model'
 import { classify } from './classify'
 
 /** What the text means for a write, what for a read, and whether the host gets further calls. */
-type Row = [text: string, write: string, read: string, host: 'up' | 'down', source: string]
+type ClassificationCase = [text: string, write: string, read: string, host: 'up' | 'down', source: string]
 
-const neverLeft: Row[] = [
+const neverLeft: ClassificationCase[] = [
   [
     '14 UNAVAILABLE: No connection established. Last error: connect ECONNREFUSED 127.0.0.1:2379 (2026-11-20T10:00:00.000Z). Resolution note: ',
     'unavailable',
@@ -78,7 +78,7 @@ const neverLeft: Row[] = [
   ],
 ]
 
-const turnedAway: Row[] = [
+const turnedAway: ClassificationCase[] = [
   ['14 UNAVAILABLE: etcdserver: no leader', 'unavailable', 'unavailable', 'up', 'etcd v3rpc/interceptor.go'],
   [
     '14 UNAVAILABLE: etcdserver: not capable',
@@ -118,7 +118,7 @@ const turnedAway: Row[] = [
   ],
 ]
 
-const refused: Row[] = [
+const refused: ClassificationCase[] = [
   [
     // etcd3 wraps this one: errors.js EtcdLeaseInvalidError
     'Lease 5 NOT_FOUND: etcdserver: requested lease not found is expired or revoked',
@@ -179,7 +179,7 @@ const refused: Row[] = [
   ['12 UNIMPLEMENTED: unknown method', 'refused', 'refused', 'up', 'grpc-go server.go'],
 ]
 
-const perhapsTaken: Row[] = [
+const perhapsTaken: ClassificationCase[] = [
   [
     '4 DEADLINE_EXCEEDED: Deadline exceeded after 2.001s,LB pick: 0.001s,remote_addr=127.0.0.1:2379',
     'outcome-unknown',

@@ -1,13 +1,13 @@
 import { ClusterFailure, type FailureKind } from '../model'
 
 /** What an error means for the call, and for the host it was sent to. */
-export interface Verdict {
+export interface FailureClassification {
   failure: ClusterFailure
   /** The host does not answer; it gets no further call until a probe came back. */
   hostIsDown: boolean
 }
 
-interface Rule {
+interface FailureRule {
   /** The gRPC status, the words of its details, or both. */
   code?: number
   says?: RegExp
@@ -24,7 +24,7 @@ const UNAVAILABLE = 14
  * The first matching rule decides; an unknown error counts as `perhaps`. Sources: grpc-js 1.14 `build/src`, etcd 3.5
  * `api/v3rpc/rpctypes/error.go`, `server/etcdserver`, `raft`.
  */
-const rules: readonly Rule[] = [
+const rules: readonly FailureRule[] = [
   // The request never left this process.
   // etcd3 errors.js ClientClosedError; grpc-js internal-channel.js, a call on a closed channel
   { says: /client was already closed|Channel has been shut down/, taken: 'not-taken', reason: 'closed' },
@@ -85,7 +85,7 @@ const rules: readonly Rule[] = [
   // v3rpc/lease.go, lessor.go: a member that just lost its leadership cannot renew
   { says: /^etcdserver: not leader|not primary lessor|not a primary lessor/, taken: 'perhaps' },
   // INVALID_ARGUMENT, NOT_FOUND, FAILED_PRECONDITION, OUT_OF_RANGE: the request itself is wrong (key.go, checks)
-  ...[3, 5, 9, 11].map((code): Rule => ({ code, says: /^etcdserver: /, taken: 'refused' })),
+  ...[3, 5, 9, 11].map((code): FailureRule => ({ code, says: /^etcdserver: /, taken: 'refused' })),
   // UNIMPLEMENTED: grpc-go server.go, an older etcd
   { code: 12, taken: 'refused' },
   // PERMISSION_DENIED, UNAUTHENTICATED
@@ -115,7 +115,7 @@ const causeOf = (message: string) =>
  * Decides what a failed call means to its caller.
  * @param call a read is safe to repeat, so an unknown outcome only makes it `unavailable`.
  */
-export function classify(error: unknown, call: 'read' | 'write'): Verdict {
+export function classify(error: unknown, call: 'read' | 'write'): FailureClassification {
   if (error instanceof ClusterFailure) return { failure: error, hostIsDown: false }
   const text = error instanceof Error ? error.message : String(error)
   const status = statusText.exec(text)
@@ -129,7 +129,7 @@ export function classify(error: unknown, call: 'read' | 'write'): Verdict {
   }
 }
 
-function kindOf(taken: Rule['taken'], call: 'read' | 'write'): FailureKind {
+function kindOf(taken: FailureRule['taken'], call: 'read' | 'write'): FailureKind {
   if (taken === 'refused') return 'refused'
   if (taken === 'not-taken' || call === 'read') return 'unavailable'
   return 'outcome-unknown'

@@ -5,8 +5,8 @@ import { limits } from './limits'
 import './no-name-for-addresses'
 
 /** The call options of grpc-js, derived from etcd3's types because grpc-js is not a direct dependency. */
-export type CallOptions = NonNullable<Parameters<Etcd3['kv']['txn']>[1]>
-type Interceptor = NonNullable<NonNullable<CallOptions['interceptors']>[number]>
+export type GrpcCallOptions = NonNullable<Parameters<Etcd3['kv']['txn']>[1]>
+type Interceptor = NonNullable<NonNullable<GrpcCallOptions['interceptors']>[number]>
 
 /** Makes a member without a leader refuse at once, provably before any proposal (v3rpc/interceptor.go). */
 const requireLeader: Interceptor = (options, nextCall) => {

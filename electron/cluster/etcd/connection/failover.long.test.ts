@@ -13,11 +13,11 @@ beforeAll(async () => {
 })
 afterAll(() => cluster[Symbol.asyncDispose]())
 
-type Outcome = 'done' | FailureKind
+type WriteOutcome = 'done' | FailureKind
 
 /** Writes keys one after another from several tills, each key once, until it is stopped. */
 function keepWriting(connections: Connection[]) {
-  const outcomes = new Map<string, Outcome>()
+  const outcomes = new Map<string, WriteOutcome>()
   let stopped = false
   let lastDone = performance.now()
   let longestGapMs = 0
@@ -48,7 +48,7 @@ function keepWriting(connections: Connection[]) {
 }
 
 /** The outcome reported for each write must match the cluster's state, whenever that is read. */
-async function expectToldTruly(connection: Connection, outcomes: Map<string, Outcome>) {
+async function expectToldTruly(connection: Connection, outcomes: Map<string, WriteOutcome>) {
   const versions = new Map<string, number>()
   for await (const page of connection.pages('order:'))
     for (const kv of page.kvs) versions.set(kv.key, kv.version)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Member } from '../model'
+import type { EtcdMember } from '../model'
 import { followMembers } from './follow-members'
 
-const member = (url: string, learner = false): Member => ({
+const member = (url: string, learner = false): EtcdMember => ({
   memberId: url,
   name: url,
   peerUrls: [],

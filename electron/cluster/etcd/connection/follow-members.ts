@@ -1,4 +1,4 @@
-import type { Member } from '../model'
+import type { EtcdMember } from '../model'
 
 /**
  * Chooses the endpoints as nodes come and go. A connection that was given exactly the members' advertised URLs follows
@@ -6,7 +6,7 @@ import type { Member } from '../model'
  */
 export function followMembers(
   given: readonly string[],
-): (members: readonly Member[]) => string[] | undefined {
+): (members: readonly EtcdMember[]) => string[] | undefined {
   let follows: boolean | undefined
   const protocols = new Set(given.map(endpoint => new URL(endpoint).protocol))
   return members => {

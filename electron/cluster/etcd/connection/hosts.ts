@@ -2,16 +2,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { IResponseHeader } from 'etcd3'
 import { ClusterFailure } from '../model'
 import { classify } from './classify'
-import type { CallOptions } from './client'
+import type { GrpcCallOptions } from './client'
 import type { Host } from './host'
 import { limits } from './limits'
 
-type Answer = { header: IResponseHeader } | { clusterId: string }
+type EtcdResponse = { header: IResponseHeader } | { clusterId: string }
 
-const clusterOf = (answer: Answer) => ('header' in answer ? answer.header.cluster_id : answer.clusterId)
+const clusterOf = (answer: EtcdResponse) => ('header' in answer ? answer.header.cluster_id : answer.clusterId)
 
 /** One message to one member. */
-export type Send<T extends Answer> = (host: Host, options: CallOptions) => Promise<T>
+export type Send<T extends EtcdResponse> = (host: Host, options: GrpcCallOptions) => Promise<T>
 
 /** The reason is not `closed`, so that a watch continues on another member. */
 const retired = () => new ClusterFailure('unavailable', 'The member is not asked any more')
@@ -55,7 +55,7 @@ export class Hosts {
   }
 
   /** Asks again until some member answers or refuses; at most `patienceMs` and one round over the members. */
-  read<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
+  read<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     // A silent member may use up a long deadline. Leave the others time to answer a probe after that.
     const patienceMs = Math.max(limits.patienceMs.read, deadlineMs + limits.deadlineMs.probe)
     return this.#call('read', send, deadlineMs, patienceMs)
@@ -65,7 +65,7 @@ export class Hosts {
    * Reads from the first member to answer, even one cut off from the others, so the result may be stale.
    * @throws ClusterFailure when none does within `deadlineMs`
    */
-  async readOld<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
+  async readOld<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     // Members marked as down are asked only if no other member answers.
     const ask = (host: Host) => send(host, { deadline: Date.now() + deadlineMs })
     const up = this.#hosts.filter(host => !host.isDown)
@@ -76,7 +76,7 @@ export class Hosts {
    * Asks all members at once, so that silent ones cost no time. Retries members that have no leader yet.
    * @throws ClusterFailure when none answers within `deadlineMs`
    */
-  readAtOnce<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
+  readAtOnce<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     const deadline = Date.now() + deadlineMs
     const insist = async (host: Host): Promise<T> => {
       try {
@@ -91,7 +91,7 @@ export class Hosts {
     return this.#firstOf(this.#hosts.map(insist))
   }
 
-  async #firstOf<T extends Answer>(answers: readonly Promise<T>[]): Promise<T> {
+  async #firstOf<T extends EtcdResponse>(answers: readonly Promise<T>[]): Promise<T> {
     const answer = await Promise.any(answers).catch(({ errors: [first] }: AggregateError) => {
       throw classify(first, 'read').failure
     })
@@ -100,11 +100,11 @@ export class Hosts {
   }
 
   /** Sent exactly once: to another member only if the one before certainly did not take it. */
-  write<T extends Answer>(send: Send<T>, deadlineMs: number): Promise<T> {
+  write<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     return this.#call('write', send, deadlineMs, limits.patienceMs.write)
   }
 
-  async #call<T extends Answer>(
+  async #call<T extends EtcdResponse>(
     kind: 'read' | 'write',
     send: Send<T>,
     deadlineMs: number,

@@ -15,7 +15,7 @@ import { leasesOver } from './leases'
 import { limits } from './limits'
 import { statusesOf } from './members'
 import { inOrderOf } from './order'
-import { pageWindows, type Window } from './page-windows'
+import { pageWindows, type KeyWindow } from './page-windows'
 import { readSnapshot } from './snapshot'
 import { openWatchStream } from './watch-stream'
 import { wireFor } from './wire'
@@ -100,8 +100,8 @@ export function connect(options: ConnectOptions): Connection {
     async *pages(prefix, { revision, pageSize = limits.pageSize, ...only } = {}) {
       const next = pageWindows(prefix, pageSize)
       let at = revision
-      for (let window: Window | undefined = { from: prefix }; window; ) {
-        const { from, to }: Window = window
+      for (let window: KeyWindow | undefined = { from: prefix }; window; ) {
+        const { from, to }: KeyWindow = window
         const page = await range(
           {
             key: wire.from(from),

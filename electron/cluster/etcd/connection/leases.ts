@@ -1,6 +1,6 @@
 import type { ILeaseKeepAliveResponse } from 'etcd3'
 import { ClusterFailure, type Connection, isFull } from '../model'
-import type { CallOptions } from './client'
+import type { GrpcCallOptions } from './client'
 import { asRefused } from './full-store'
 import type { Host } from './host'
 import type { Hosts } from './hosts'
@@ -12,7 +12,7 @@ const { read, write } = limits.deadlineMs
 export function leasesOver(hosts: Hosts): Connection['leases'] {
   return {
     async grant(ttlSeconds, options) {
-      const send = (host: Host, call: CallOptions) =>
+      const send = (host: Host, call: GrpcCallOptions) =>
         host.calls.leaseClient.leaseGrant({ TTL: ttlSeconds }, call)
       const granted = await hosts
         .write(send, options?.deadlineMs ?? write)
@@ -20,7 +20,7 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
       return granted.ID
     },
     async renew(leaseId, options) {
-      const send = (host: Host, call: CallOptions) =>
+      const send = (host: Host, call: GrpcCallOptions) =>
         renewOnce(host, leaseId, call).catch(async (error: unknown) => {
           if (/invalid auth token/.test(String(error))) await signInAgain(host, call)
           throw error
@@ -30,12 +30,12 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
       return secondsLeft
     },
     async revoke(leaseId, options) {
-      const send = (host: Host, call: CallOptions) =>
+      const send = (host: Host, call: GrpcCallOptions) =>
         host.calls.leaseClient.leaseRevoke({ ID: leaseId }, call)
       await hosts.write(send, options?.deadlineMs ?? write)
     },
     async timeToLive(leaseId, options) {
-      const send = (host: Host, call: CallOptions) =>
+      const send = (host: Host, call: GrpcCallOptions) =>
         host.calls.leaseClient.leaseTimeToLive({ ID: leaseId }, call)
       return Number((await hosts.read(send, options?.deadlineMs ?? read)).TTL)
     },
@@ -43,12 +43,12 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
 }
 
 /** etcd3 replaces an expired token only when a plain call fails with it, never for a stream. Any read will do. */
-async function signInAgain(host: Host, call: CallOptions): Promise<void> {
+async function signInAgain(host: Host, call: GrpcCallOptions): Promise<void> {
   await host.calls.kv.range({ key: Buffer.from([0]), serializable: true }, call).catch(() => {})
 }
 
 /** etcd renews leases only over a stream. This stream carries a single request and its answer. */
-async function renewOnce(host: Host, leaseId: string, call: CallOptions): Promise<ILeaseKeepAliveResponse> {
+async function renewOnce(host: Host, leaseId: string, call: GrpcCallOptions): Promise<ILeaseKeepAliveResponse> {
   const stream = await host.calls.leaseClient.leaseKeepAlive(call)
   return new Promise((resolve, reject) => {
     stream.on('error', reject)

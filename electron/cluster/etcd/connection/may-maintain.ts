@@ -1,5 +1,5 @@
 import { classify } from './classify'
-import type { CallOptions } from './client'
+import type { GrpcCallOptions } from './client'
 import type { Host } from './host'
 
 /** How long a member's answer about this user's permissions holds: they may change. */
@@ -14,7 +14,7 @@ const answers = new WeakMap<Host, { may: boolean; until: number }>()
  * It asks for the hash of a revision that will never come. etcd refuses everybody but an admin, and tells an admin at
  * once that there is no such revision: it reads and writes nothing, and needs no quorum.
  */
-export async function mayMaintainAt(host: Host, call: CallOptions): Promise<boolean> {
+export async function mayMaintainAt(host: Host, call: GrpcCallOptions): Promise<boolean> {
   const known = answers.get(host)
   if (known && performance.now() < known.until) return known.may
   const failure = await host.calls.hashKeysAt(Number.MAX_SAFE_INTEGER, call).then(

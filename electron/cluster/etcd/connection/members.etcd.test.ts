@@ -6,13 +6,13 @@ import type { Credentials } from '../access/model'
 import { Host } from './host'
 import { statusOf } from './members'
 
-type Status = Awaited<ReturnType<Etcd3['maintenance']['status']>>
+type EtcdStatus = Awaited<ReturnType<Etcd3['maintenance']['status']>>
 
 const till = { username: 'till', password: 'secret' }
 const patienceMs = 10_000
 let node: SecuredNode
 /** What the node, which is full, tells `root`. */
-let told: Status
+let told: EtcdStatus
 
 beforeAll(async () => {
   node = await startSecuredNode()
@@ -27,7 +27,7 @@ beforeAll(async () => {
 afterAll(() => node[Symbol.asyncDispose]())
 
 /** @param status the answer of a newer etcd, in place of the node's own; all other calls reach the node */
-function hostAs(credentials: Credentials, status?: Status): Host {
+function hostAs(credentials: Credentials, status?: EtcdStatus): Host {
   const host = new Host({ endpoint: node.endpoint, credentials, log, probe: async () => {}, onUsable() {} })
   if (status) vi.spyOn(host.calls.maintenance, 'status').mockResolvedValue(status)
   onTestFinished(() => host.close())

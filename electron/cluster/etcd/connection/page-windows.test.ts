@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { v4, v7 } from 'uuid'
 import { describe, expect, it } from 'vitest'
-import { pageWindows, type Window } from './page-windows'
+import { pageWindows, type KeyWindow } from './page-windows'
 
 /** Reads all keys in pages, as etcd would return them. `counted` is how many keys etcd would count meanwhile. */
 function readAll(keys: readonly string[], prefix: string, pageSize: number) {
@@ -9,8 +9,8 @@ function readAll(keys: readonly string[], prefix: string, pageSize: number) {
   const next = pageWindows(prefix, pageSize)
   const read: string[] = []
   let counted = 0
-  for (let window: Window | undefined = { from: prefix }; window; ) {
-    const { from, to }: Window = window
+  for (let window: KeyWindow | undefined = { from: prefix }; window; ) {
+    const { from, to }: KeyWindow = window
     const within = sorted.slice(placeOf(sorted, from), to === undefined ? undefined : placeOf(sorted, to))
     const kvs = within.slice(0, pageSize).map(key => ({ key }))
     read.push(...kvs.map(({ key }) => key))

@@ -1,11 +1,11 @@
 /** Keys from `from` up to, not including, `to`. Without `to`: up to the end of the prefix. */
-export interface Window {
+export interface KeyWindow {
   from: string
   to?: string
 }
 
 /** The parts of a read's result that decide where to read next. */
-interface Page {
+interface KeyRangePage {
   kvs: readonly { key: string }[]
   /** Whether the window has keys after these. */
   more: boolean
@@ -23,7 +23,7 @@ const mostPages = 4
  * wider one.
  * @returns a function from the last page to the next window; it returns undefined at the end
  */
-export function pageWindows(prefix: string, pageSize: number): (page: Page) => Window | undefined {
+export function pageWindows(prefix: string, pageSize: number): (page: KeyRangePage) => KeyWindow | undefined {
   let first: string | undefined
   let last = ''
   let to: string | undefined

@@ -6,10 +6,10 @@ import { limits } from './limits'
 import { whenStalled } from './stalled-watch'
 import type { RawWatch, StreamClient } from './stream-client'
 import { wholeRevisions } from './whole-revisions'
-import type { Wire } from './wire'
+import type { EtcdWireCodec } from './wire'
 
 /** One raw watch on one member, over a client of its own. It never ends in silence: `onEnd` says why. */
-export function openWatchStream(hosts: Hosts, wire: Wire, request: WatchRequest): WatchStream {
+export function openWatchStream(hosts: Hosts, wire: EtcdWireCodec, request: WatchRequest): WatchStream {
   const host = hosts.prefer(request.avoid)
   const whole = wholeRevisions()
   let client: StreamClient | undefined

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Change } from '../model'
+import type { KeyValueChange } from '../model'
 import { wholeRevisions } from './whole-revisions'
 
-const at = (...revisions: number[]): Change[] =>
+const at = (...revisions: number[]): KeyValueChange[] =>
   revisions.map((revision, n) => ({ type: 'delete', key: `${revision}.${n}`, revision }))
-const revisionsOf = (changes: Change[]) => changes.map(change => change.revision)
+const revisionsOf = (changes: KeyValueChange[]) => changes.map(change => change.revision)
 
 describe('putting the fragments of a response together', () => {
   it('passes on what is not fragmented', () => {

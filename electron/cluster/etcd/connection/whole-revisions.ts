@@ -1,11 +1,11 @@
-import type { Change } from '../model'
+import type { KeyValueChange } from '../model'
 
 /**
  * etcd splits a response larger than a request may be into fragments, and may do so inside a revision. Holds the last
  * revision of a fragment back until the next response shows that it is complete.
  */
-export function wholeRevisions(): (changes: Change[], moreFragments: boolean) => Change[] {
-  let held: Change[] = []
+export function wholeRevisions(): (changes: KeyValueChange[], moreFragments: boolean) => KeyValueChange[] {
+  let held: KeyValueChange[] = []
   return (changes, moreFragments) => {
     if (!moreFragments && held.length === 0) return changes
     const all = held.concat(changes)

@@ -7,7 +7,7 @@ import type {
   ITxnRequest,
   ITxnResponse,
 } from 'etcd3'
-import type { Compare, KeyValue, Op, OpResult, RangeResult, Txn, TxnResult, Written } from '../model'
+import type { Compare, KeyValue, Op, OpResult, RangeResult, Txn, TxnResult, KeyWrite } from '../model'
 
 const operators = { '=': 'Equal', '!=': 'NotEqual', '<': 'Less', '>': 'Greater' } as const
 const targets = { create: 'Create', mod: 'Mod', version: 'Version' } as const
@@ -29,7 +29,7 @@ function endOfPrefix(prefix: Buffer): Buffer {
   return noBound
 }
 
-export type Wire = ReturnType<typeof wireFor>
+export type EtcdWireCodec = ReturnType<typeof wireFor>
 
 /** Converts between the types of model.ts and etcd's messages. Adds and strips the namespace. */
 export function wireFor(namespace: string) {
@@ -138,8 +138,8 @@ export function wireFor(namespace: string) {
   }
 
   /** What a transaction wrote that was sent `withFormer`. */
-  function written({ success, failure = [] }: Txn, { succeeded, responses }: ITxnResponse): Written[] {
-    return (succeeded ? success : failure).flatMap((op, at): Written[] => {
+  function written({ success, failure = [] }: Txn, { succeeded, responses }: ITxnResponse): KeyWrite[] {
+    return (succeeded ? success : failure).flatMap((op, at): KeyWrite[] => {
       const { response_put, response_delete_range, response_txn }: Partial<IResponseOp> = responses[at] ?? {}
       if (op.op === 'txn') return response_txn ? written(op.txn, response_txn) : []
       if (op.op !== 'put')

@@ -24,7 +24,7 @@ export const whereabouts = z.looseObject({
   /** Its other addresses, and its names. */
   hosts: z.array(z.string()),
 })
-export type Whereabouts = z.infer<typeof whereabouts>
+export type InviterLocation = z.infer<typeof whereabouts>
 
 const inviterAnswer = whereabouts.extend({
   /** The till must send a new key. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { MemberStatus } from '../model'
 import { LastingFindings } from './findings'
-import type { Pace } from './pace'
+import type { NodePerformance } from './pace'
 
 const status = (more: Partial<MemberStatus & { answers: true }> = {}): MemberStatus => ({
   endpoint: 'http://a:1',
@@ -20,7 +20,7 @@ const status = (more: Partial<MemberStatus & { answers: true }> = {}): MemberSta
   dbInUseBytes: 1e6,
   ...more,
 })
-const pace = (more: Partial<Pace> = {}): Pace => ({
+const pace = (more: Partial<NodePerformance> = {}): NodePerformance => ({
   quotaBytes: 4e9,
   fsyncMs: 3,
   commitMs: 8,
@@ -104,7 +104,7 @@ it('asks for a newer etcd where users can read too much, and only if the cluster
 it('excuses an ordered change of the leader while the old leader is silent, and after its restart', () => {
   const findings = new LastingFindings()
   const a = { name: 'a', status: status(), pace: pace({ leaderChanges: 4 }) }
-  const beside = (other: Pace | undefined, now: number) =>
+  const beside = (other: NodePerformance | undefined, now: number) =>
     findings.of(a, now * minutes, [a, { name: 'b', status: status(), pace: other }]).map(({ is }) => is)
   expect(beside(pace({ handOvers: 2 }), 0)).toEqual([])
   expect(beside(undefined, 1)).toEqual([])

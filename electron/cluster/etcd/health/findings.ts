@@ -1,8 +1,8 @@
-import type { Finding } from '#shared/cluster/contract'
+import type { ClusterFinding } from '#shared/cluster/contract'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
 import { HandOvers } from './hand-overs'
-import type { Node } from './node'
+import type { MonitoredNode } from './node'
 
 /**
  * The thresholds of etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`): 99th percentiles in milliseconds, counts
@@ -24,20 +24,20 @@ export const troubleAt = {
 /** Whether the problem is the node's certificate. A TLS alert means that the node rejected ours. */
 const isAboutCertificate = (problem: string) => /certificate/i.test(problem) && !/alert/i.test(problem)
 
-type Seen = Pick<Node, 'name' | 'status' | 'pace'>
+type ObservedNode = Pick<MonitoredNode, 'name' | 'status' | 'pace'>
 
 /**
  * @param onPurpose how many of the leader's recent changes were ordered
  * @returns what is wrong with a node now
  */
-function findingsOf({ status, pace }: Seen, all: readonly Seen[], onPurpose: number): Finding[] {
+function findingsOf({ status, pace }: ObservedNode, all: readonly ObservedNode[], onPurpose: number): ClusterFinding[] {
   // This terminal cannot ask the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
   // One member's alarm stops the writes of all, and all hold the same data.
   const isFull = all.some(node => node.status?.answers && node.status.alarms?.includes('NOSPACE'))
-  const above = (is: Finding['is'], value: number | undefined, limit: number): Finding[] =>
+  const above = (is: ClusterFinding['is'], value: number | undefined, limit: number): ClusterFinding[] =>
     value !== undefined && value > limit ? [{ is, value, limit }] : []
   const unused = dbInUseBytes / dbSizeBytes < troubleAt.inUseShare && dbInUseBytes > troubleAt.inUseFromBytes
   return [
@@ -58,14 +58,14 @@ function findingsOf({ status, pace }: Seen, all: readonly Seen[], onPurpose: num
   ]
 }
 
-function aboutVersion({ version, hasUsers }: MemberStatus & { answers: true }): Finding[] {
+function aboutVersion({ version, hasUsers }: MemberStatus & { answers: true }): ClusterFinding[] {
   if (version === undefined) return []
   if (!meetsFloor(version)) return [{ is: 'old-version' }]
   return hasUsers && !keepsUsersApart(version) ? [{ is: 'users-read-too-much' }] : []
 }
 
 /** Findings that must last ten minutes, as in etcd's alerts: one slow write does not make a slow disk. */
-const measured: readonly Finding['is'][] = [
+const measured: readonly ClusterFinding['is'][] = [
   'little-space',
   'slow-disk',
   'slow-commit',
@@ -78,14 +78,14 @@ const lastsMs = 10 * 60_000
 /** Hides measured findings until they have lasted. A missing answer neither starts nor ends one. */
 export class LastingFindings {
   /** The current measured findings and when each began, by node and kind. */
-  #begun = new Map<string, { finding: Finding; at: number }>()
+  #begun = new Map<string, { finding: ClusterFinding; at: number }>()
   #handOvers = new HandOvers()
 
   /**
    * @param now milliseconds on a clock that never jumps
    * @param all the cluster's nodes, with this one
    */
-  of(node: Seen, now: number, all: readonly Seen[] = [node]): Finding[] {
+  of(node: ObservedNode, now: number, all: readonly ObservedNode[] = [node]): ClusterFinding[] {
     const found = findingsOf(node, all, this.#handOvers.among(all, now))
     if (!node.status?.answers) return found
     const { dbSizeBytes } = node.status

@@ -1,4 +1,4 @@
-import type { Node } from './node'
+import type { MonitoredNode } from './node'
 import { countsOverMs } from './pace'
 
 /**
@@ -10,7 +10,7 @@ export class HandOvers {
   #seenAt: number[] = []
 
   /** @param now milliseconds on a clock that never jumps */
-  among(nodes: readonly Pick<Node, 'name' | 'pace'>[], now: number): number {
+  among(nodes: readonly Pick<MonitoredNode, 'name' | 'pace'>[], now: number): number {
     let told = 0
     for (const { name, pace } of nodes) {
       if (!pace) continue

@@ -1,15 +1,15 @@
 import type { Connection } from '../model'
-import type { Node } from './node'
+import type { MonitoredNode } from './node'
 import { type Naming, NodeBook } from './nodes'
 import { type Quorum, watchQuorum } from './quorum'
 
-export type { Pace } from './pace'
-export type { Node, Quorum }
+export type { NodePerformance } from './pace'
+export type { MonitoredNode, Quorum }
 
 /** The cluster's health as this terminal sees it, kept current while the terminal runs. */
 export interface HealthWatch {
   readonly quorum: Quorum
-  readonly nodes: readonly Node[]
+  readonly nodes: readonly MonitoredNode[]
   /** Whether this terminal's user may do maintenance and take backups: true until a node refuses. */
   readonly mayMaintain: boolean
   /** @returns the way to stop listening */
@@ -31,7 +31,7 @@ export function watchHealth({ connection, ...naming }: Naming & { connection: Co
   const book = new NodeBook(connection, naming)
   const listeners = new Set<() => void>()
   let quorum: Quorum = 'there'
-  let nodes: readonly Node[] = []
+  let nodes: readonly MonitoredNode[] = []
   let closeLooks = 0
   let closed = false
   let asking = false

@@ -1,9 +1,9 @@
-import type { Finding } from '#shared/cluster/contract'
+import type { ClusterFinding } from '#shared/cluster/contract'
 import type { MemberStatus } from '../model'
-import type { Pace } from './pace'
+import type { NodePerformance } from './pace'
 
 /** One member of the cluster, as this terminal sees it. */
-export interface Node {
+export interface MonitoredNode {
   /** What people call it: its own name, or its address where it has none. */
   name: string
   /** Undefined if this terminal has no address for the member. */
@@ -16,9 +16,9 @@ export interface Node {
   /** When the node began to answer, or stopped: milliseconds since the epoch. */
   since: number
   /** Undefined where its measurements cannot be reached. */
-  pace: Pace | undefined
+  pace: NodePerformance | undefined
   /** False for a learner, which does not affect the quorum. */
   votes: boolean
   /** What is wrong with it. */
-  findings: readonly Finding[]
+  findings: readonly ClusterFinding[]
 }

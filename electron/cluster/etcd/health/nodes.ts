@@ -1,15 +1,15 @@
-import type { Connection, Member, MemberStatus } from '../model'
+import type { Connection, EtcdMember, MemberStatus } from '../model'
 import { LastingFindings } from './findings'
 import { type Measurements, readMeasurements } from './measurements'
-import type { Node } from './node'
-import { type Pace, PaceKeeper } from './pace'
+import type { MonitoredNode } from './node'
+import { type NodePerformance, PaceKeeper } from './pace'
 
-interface Measured {
+interface NodeMeasurement {
   keeper: PaceKeeper
-  last?: { pace: Pace; details: Measurements['details'] } | undefined
+  last?: { pace: NodePerformance; details: Measurements['details'] } | undefined
 }
 
-type Asked = Pick<Connection, 'members' | 'care' | 'endpoints'>
+type HealthConnection = Pick<Connection, 'members' | 'care' | 'endpoints'>
 
 export interface Naming {
   /** What to call a node whose own name was never heard. */
@@ -20,13 +20,13 @@ export interface Naming {
 
 /** Combines each node's own reports with the cluster's member list. */
 export class NodeBook {
-  #connection: Asked
+  #connection: HealthConnection
   #naming: Naming
-  #members: readonly Member[] = []
+  #members: readonly EtcdMember[] = []
   #statuses: readonly MemberStatus[] = []
   /** The alarms, for a user who may not read them from a status. Undefined until a node has listed them. */
-  #alarms: Awaited<ReturnType<Asked['care']['alarms']>> | undefined
-  #measured = new Map<string, Measured>()
+  #alarms: Awaited<ReturnType<HealthConnection['care']['alarms']>> | undefined
+  #measured = new Map<string, NodeMeasurement>()
   #measuredTerm = 0
   /** A node has begun to answer since the last measurements. It may have started with another quota. */
   #hasReturned = false
@@ -35,7 +35,7 @@ export class NodeBook {
   #ids = new Map<string, string>()
   #since = new Map<string, { answers: boolean; at: number }>()
 
-  constructor(connection: Asked, naming: Naming) {
+  constructor(connection: HealthConnection, naming: Naming) {
     this.#connection = connection
     this.#naming = naming
   }
@@ -93,7 +93,7 @@ export class NodeBook {
     await Promise.all([members, alarms, ...measured])
   }
 
-  get all(): Node[] {
+  get all(): MonitoredNode[] {
     const computers = this.#naming.computers?.()
     const asked = this.#statuses
       .filter(({ endpoint }) => !this.#hasLeft(endpoint))
@@ -156,7 +156,7 @@ export class NodeBook {
     )
   }
 
-  #memberAt(endpoint: string): Member | undefined {
+  #memberAt(endpoint: string): EtcdMember | undefined {
     const id = this.#ids.get(endpoint)
     // After a restore, the nodes have new ids before the list of members is read again.
     return (
@@ -169,5 +169,5 @@ export class NodeBook {
 /** The member answers, but refuses this user its status. */
 const lacksDetails = (status: MemberStatus): boolean => status.answers && status.version === undefined
 
-const computerOf = ({ peerUrls: [url] }: Member): string | undefined =>
+const computerOf = ({ peerUrls: [url] }: EtcdMember): string | undefined =>
   url === undefined ? undefined : new URL(url).hostname

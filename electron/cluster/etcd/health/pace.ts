@@ -1,7 +1,7 @@
 import { type Histogram, type Measurements, quantileMs } from './measurements'
 
 /** A member's recent performance: 99th percentiles over five minutes, and counts over fifteen. */
-export interface Pace {
+export interface NodePerformance {
   quotaBytes: number
   /** Undefined when there was nothing to time. */
   fsyncMs: number | undefined
@@ -23,7 +23,7 @@ export class PaceKeeper {
   #readings: { at: number; measured: Measurements }[] = []
 
   /** @param at on any clock that never jumps, in milliseconds */
-  add(at: number, measured: Measurements): Pace {
+  add(at: number, measured: Measurements): NodePerformance {
     // A member that was started again counts from zero, and so do we.
     if (this.#readings.at(-1)?.measured.startedAt !== measured.startedAt) this.#readings = []
     this.#readings.push({ at, measured })

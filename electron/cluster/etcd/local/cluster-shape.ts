@@ -27,4 +27,4 @@ export const clusterFile = z.object({
 
 export type ClusterFile = z.infer<typeof clusterFile>
 
-export type ClusterNode = ClusterFile['nodes'][number]
+export type LocalNodeConfig = ClusterFile['nodes'][number]

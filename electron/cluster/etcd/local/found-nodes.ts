@@ -20,7 +20,7 @@ export function findNodes(cluster: ClusterFile, folder: string): FoundNode[] {
 }
 
 /** The state of a stopped node's data. */
-export interface NodeCopy {
+export interface LocalNodeCopy {
   name: string
   data: NodeData
   /** Where its log ends; absent where it has none. */
@@ -34,7 +34,7 @@ export interface NodeCopy {
  * @param written texts that were written to the cluster, in their order
  * @throws LocalClusterFailure `data-folder`
  */
-export async function nodeCopies(dataDir: string, written: readonly string[] = []): Promise<NodeCopy[]> {
+export async function nodeCopies(dataDir: string, written: readonly string[] = []): Promise<LocalNodeCopy[]> {
   const folder = join(dataDir, 'etcd')
   const found = findNodes(await readOrDrawCluster(dataDir, 1), folder)
   const copies = found.map(async ({ node, end }) => ({

@@ -1,7 +1,7 @@
 /** The embedded cluster: getting an etcd, and running three of it on this computer. */
 
 export { LocalClusterFailure, type LocalClusterReason } from './failure'
-export { type NodeCopy, nodeCopies } from './found-nodes'
+export { type LocalNodeCopy, nodeCopies } from './found-nodes'
 export {
   dismissNode,
   hasStrays,

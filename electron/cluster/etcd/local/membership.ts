@@ -1,5 +1,5 @@
 import { admitMember, dismissMember, removeLearners } from '../members'
-import type { ClusterCare, Member } from '../model'
+import type { ClusterCare, EtcdMember } from '../model'
 import type { LocalCluster, LocalNode } from './start-cluster'
 
 /** The current step, for progress reports. */
@@ -105,9 +105,9 @@ export async function removeStrays(local: LocalCluster, care: ClusterCare): Prom
   for (const { name } of uncounted(local, await care.members({ agreed: true }))) await local.dropNode(name)
 }
 
-const uncounted = (local: LocalCluster, members: readonly Member[]) =>
+const uncounted = (local: LocalCluster, members: readonly EtcdMember[]) =>
   local.nodes.filter(node => !memberOf(node, members))
 
 /** A member has no name before its first start, and a node has another address if somebody edits `cluster.json`. */
-const memberOf = (node: LocalNode, members: readonly Member[]) =>
+const memberOf = (node: LocalNode, members: readonly EtcdMember[]) =>
   members.find(({ name, peerUrls }) => name === node.name || peerUrls.includes(node.peerUrl))

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import type { ClusterFile, ClusterNode } from './cluster-shape'
+import type { ClusterFile, LocalNodeConfig } from './cluster-shape'
 import { quotaFor } from './database-size'
 import { logLimits, nodeLogName } from './node-log'
 import { isAtLeast } from './obtain/versions'
@@ -20,8 +20,8 @@ const localElectionMs = 500
  */
 export const entriesPerSnapshot = 1_000
 
-export const clientUrl = (node: ClusterNode): string => `http://${loopback}:${node.clientPort}`
-export const peerUrl = (node: ClusterNode): string => `http://${loopback}:${node.peerPort}`
+export const clientUrl = (node: LocalNodeConfig): string => `http://${loopback}:${node.clientPort}`
+export const peerUrl = (node: LocalNodeConfig): string => `http://${loopback}:${node.peerPort}`
 
 /** Where a node keeps its data, in its own folder. */
 export const nodeDataPath = (folder: string): string => resolve(folder, 'data')
@@ -35,7 +35,7 @@ type Flag = [name: string, value: string]
  */
 export function nodeArguments(
   cluster: ClusterFile,
-  node: ClusterNode,
+  node: LocalNodeConfig,
   {
     folder,
     version,

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { mkdir } from '../../../platform/os/file-system'
-import type { ClusterFile, ClusterNode } from './cluster-shape'
+import type { ClusterFile, LocalNodeConfig } from './cluster-shape'
 import { dataFolderFailure } from './failure'
 import { nodeArguments, nodeDataPath, peerUrl, rotatesItsLog } from './node-arguments'
 import { putAsideFullLog } from './node-log'
@@ -17,7 +17,7 @@ import type { StartsAs } from './who-starts'
  */
 export async function planNode(
   cluster: ClusterFile,
-  node: ClusterNode,
+  node: LocalNodeConfig,
   {
     folder,
     binary,

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Log } from '../../../platform/logging/log'
 import { writeCluster } from './cluster-file'
-import type { ClusterFile, ClusterNode } from './cluster-shape'
+import type { ClusterFile, LocalNodeConfig } from './cluster-shape'
 import { compareLogs, readLogEnd } from './log-end'
 import { nodeDataPath } from './node-arguments'
 import type { NodeNote } from './who-starts'
@@ -48,7 +48,7 @@ export async function noteCluster(
     turn = changed.catch(() => {})
     return changed
   }
-  const noted = (node: ClusterNode): ClusterNode => {
+  const noted = (node: LocalNodeConfig): LocalNodeConfig => {
     const end = counted.has(node.name)
       ? readLogEnd(nodeDataPath(join(dataDir, 'etcd', node.name)))
       : undefined

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readFile } from '../../../platform/os/file-system'
-import type { ClusterFile, ClusterNode } from './cluster-shape'
+import type { ClusterFile, LocalNodeConfig } from './cluster-shape'
 import { databasePath } from './database-size'
 import { logFolder, readLogEnd } from './log-end'
 import { dataPathsIn } from './node-folders'
@@ -26,7 +26,7 @@ export async function recallCluster(folder: string): Promise<ClusterFile | undef
   const withData = new Set(paths.flatMap(path => readLogEnd(path)?.memberId ?? []))
   if (withData.size === 0) return undefined
 
-  const nodes = new Map<string, Omit<ClusterNode, 'clientPort'>>()
+  const nodes = new Map<string, Omit<LocalNodeConfig, 'clientPort'>>()
   const clientPorts = new Map<string, number>()
   for (const path of paths)
     for (const text of await textsOf(path)) {

@@ -7,7 +7,7 @@ import { rename, rm } from '../../../platform/os/file-system'
 import { identifySelf, kill } from '../../../platform/os/processes'
 import { startReplaced } from '../backup/replace-cluster'
 import { portsOf, readOrDrawCluster, withOneMore } from './cluster-file'
-import type { ClusterFile, ClusterNode } from './cluster-shape'
+import type { ClusterFile, LocalNodeConfig } from './cluster-shape'
 import { databaseBytes, indexingMs } from './database-size'
 import { dataFolderFailure } from './failure'
 import { refuseOlderEtcd, unknownSettings } from './fit-etcd'
@@ -245,7 +245,7 @@ async function removeFolder(path: string): Promise<void> {
   }
 }
 
-function localNode(node: ClusterNode, pids: ReadonlyMap<string, number>): LocalNode {
+function localNode(node: LocalNodeConfig, pids: ReadonlyMap<string, number>): LocalNode {
   return {
     name: node.name,
     endpoint: clientUrl(node),

@@ -9,7 +9,7 @@ const firstBackoffMs = 250
 const lastBackoffMs = 15_000
 
 /** The nodes of one cluster, kept running by a supervisor that is itself replaced when it dies. */
-export interface Supervision {
+export interface NodeSupervision {
   begin(plan: SupervisorPlan): void
   /** Restarts a stopped node, or adds a new node to the plan and starts it. */
   start(node: NodePlan): void
@@ -25,7 +25,7 @@ export interface Supervision {
  * Starts a supervisor at once, so that it comes up while its plan is being made.
  * @param onEvent called whenever a node starts or ends, including nodes that lost their supervisor.
  */
-export function supervise(log: Log, onEvent: (event: NodeEvent) => void): Supervision {
+export function supervise(log: Log, onEvent: (event: NodeEvent) => void): NodeSupervision {
   const running = new Set<string>()
   const observe = (event: NodeEvent) => {
     if (event.type === 'started') running.add(event.name)

@@ -1,15 +1,15 @@
 import type { Message } from '#shared/base/message'
 import { coded } from '#shared/languages/coded'
-import type { ClusterNode } from './cluster-shape'
+import type { LocalNodeConfig } from './cluster-shape'
 import { LocalClusterFailure } from './failure'
 import { compareLogs, type LogEnd } from './log-end'
 
 /** The recorded state of a voting node's data. The data may be ahead of it, but never behind. */
-export type NodeNote = Pick<ClusterNode, 'memberId' | 'reached'>
+export type NodeNote = Pick<LocalNodeConfig, 'memberId' | 'reached'>
 
 /** A node, and the current end of its log. */
 export interface FoundNode {
-  node: ClusterNode
+  node: LocalNodeConfig
   end: LogEnd | undefined
 }
 
@@ -44,7 +44,7 @@ export const furthestFirst = (
 export type StartsAs = 'member' | 'founder' | 'newcomer'
 
 export interface Starting {
-  node: ClusterNode
+  node: LocalNodeConfig
   as: StartsAs
   /** The node starts only once the others serve, or fail to elect a leader. */
   isSpare?: boolean

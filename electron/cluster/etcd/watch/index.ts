@@ -1,4 +1,4 @@
-export { byRevision, type Mirror, type MirrorOptions, type MirrorState, mirror, type Picture } from './mirror'
+export { byRevision, type Mirror, type MirrorOptions, type MirrorState, mirror, type MirrorTarget } from './mirror'
 export { oldestKept } from './oldest-kept'
-export type { Part } from './snapshot'
+export type { SnapshotSelector } from './snapshot'
 export { watchOnce } from './watch-once'

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '../../../platform/logging/log'
-import { type Change, ClusterFailure, type Connection, type KeyValue } from '../model'
-import { type Part, type Snapshot, takeSnapshot } from './snapshot'
-import { type Ended, watchOnce } from './watch-once'
+import { type KeyValueChange, ClusterFailure, type Connection, type KeyValue } from '../model'
+import { type SnapshotSelector, type WatchSnapshot, takeSnapshot } from './snapshot'
+import { type WatchEnd, watchOnce } from './watch-once'
 
 export interface MirrorOptions {
   connection: Connection
@@ -11,26 +11,26 @@ export interface MirrorOptions {
   /** What a snapshot reads, where that is less than what is watched. */
   snapshotPrefixes?: readonly string[]
   /** The caller already has everything up to here. No snapshot is taken if the watch can continue from it. */
-  after?: Snapshot | undefined
+  after?: WatchSnapshot | undefined
   log: Log
   /**
    * Begins a picture of all keys at one revision, at the start and whenever the watch cannot continue. A picture that
    * never gets `done` was abandoned; the next one starts empty.
    */
-  onSnapshot(): Picture
+  onSnapshot(): MirrorTarget
   /** All changes of one revision, each revision exactly once, in order. */
-  onChanges(revision: number, changes: Change[]): void
+  onChanges(revision: number, changes: KeyValueChange[]): void
   onState(state: MirrorState): void
 }
 
 /** A picture that is being taken. */
-export interface Picture {
+export interface MirrorTarget {
   /** Receives some of the keys, in no particular order. Reading continues when the call has settled. */
   take(kvs: readonly KeyValue[]): void | Promise<void>
   /** Called after the snapshot's prefixes are read. Returns further parts to read at the same revision. */
-  others?(snapshot: Snapshot): Promise<readonly Part[]>
+  others?(snapshot: WatchSnapshot): Promise<readonly SnapshotSelector[]>
   /** The picture is complete, and replaces everything delivered before it. */
-  done(snapshot: Snapshot): void
+  done(snapshot: WatchSnapshot): void
 }
 
 export interface MirrorState {
@@ -76,7 +76,7 @@ export function mirror(options: MirrorOptions): Mirror {
     onState(state)
   }
 
-  const deliver = (changes: readonly Change[]) => {
+  const deliver = (changes: readonly KeyValueChange[]) => {
     for (const [revision, group] of byRevision(changes)) {
       // A watch may begin a little earlier than requested. Skip revisions that were already delivered.
       if (revision < cursor) continue
@@ -86,7 +86,7 @@ export function mirror(options: MirrorOptions): Mirror {
   }
 
   /** Retries until a snapshot succeeds: the cluster may be electing a leader, or compact during a long snapshot. */
-  const nextSnapshot = async (): Promise<{ picture: Picture; snapshot: Snapshot }> => {
+  const nextSnapshot = async (): Promise<{ picture: MirrorTarget; snapshot: WatchSnapshot }> => {
     for (let tries = 1; ; tries++) {
       const picture = onSnapshot()
       try {
@@ -111,7 +111,7 @@ export function mirror(options: MirrorOptions): Mirror {
     let tries = 0
     let avoid: string | undefined
     for (;;) {
-      const ended: Ended = await watchOnce({
+      const ended: WatchEnd = await watchOnce({
         connection,
         prefix,
         clusterId,
@@ -137,7 +137,7 @@ export function mirror(options: MirrorOptions): Mirror {
     }
   }
 
-  const goOnFrom = (known: Snapshot) => {
+  const goOnFrom = (known: WatchSnapshot) => {
     cursor = known.revision + 1
     return known
   }
@@ -188,8 +188,8 @@ function pauseBeforeTry(tries: number): number {
 }
 
 /** The changes in runs of one revision each; they come in revision order. */
-export function byRevision(changes: readonly Change[]): [revision: number, changes: Change[]][] {
-  const runs: [number, Change[]][] = []
+export function byRevision(changes: readonly KeyValueChange[]): [revision: number, changes: KeyValueChange[]][] {
+  const runs: [number, KeyValueChange[]][] = []
   for (const change of changes) {
     const last = runs.at(-1)
     if (last?.[0] === change.revision) last[1].push(change)

@@ -1,13 +1,13 @@
 import { ClusterFailure, type Connection, type KeyValue } from '../model'
 
 /** At which revision, of which cluster, everything was read. */
-export interface Snapshot {
+export interface WatchSnapshot {
   revision: number
   clusterId: string
 }
 
 /** All keys under a prefix, those of them that were written after a revision, or single keys. */
-export type Part = string | { prefix: string; writtenAfter: number } | { keys: readonly string[] }
+export type SnapshotSelector = string | { prefix: string; writtenAfter: number } | { keys: readonly string[] }
 
 /**
  * Reads all keys under the prefixes, in pages and in parallel, at the revision of the first page, which the others wait
@@ -19,10 +19,10 @@ export async function takeSnapshot(
   connection: Connection,
   prefixes: readonly string[],
   take: (kvs: readonly KeyValue[]) => void | Promise<void>,
-  others: (snapshot: Snapshot) => Promise<readonly Part[]> = async () => [],
-): Promise<Snapshot> {
-  let snapshot: Snapshot | undefined
-  const readAll = async (part: Part) => {
+  others: (snapshot: WatchSnapshot) => Promise<readonly SnapshotSelector[]> = async () => [],
+): Promise<WatchSnapshot> {
+  let snapshot: WatchSnapshot | undefined
+  const readAll = async (part: SnapshotSelector) => {
     if (typeof part !== 'string' && 'keys' in part) {
       const at = { revision: snapshot?.revision }
       const kvs = await Promise.all(part.keys.map(key => connection.get(key, at)))

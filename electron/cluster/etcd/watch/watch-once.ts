@@ -4,7 +4,7 @@ import type { ClusterFailure, Connection, WatchResponse } from '../model'
 const stoodMs = 1_000
 
 /** How a stream ended: the next one can go on from the cursor, or a snapshot is needed first, or all is over. */
-export interface Ended {
+export interface WatchEnd {
   next: 'watch' | 'snapshot' | 'nothing'
   why: string
   endpoint: string
@@ -27,7 +27,7 @@ export interface WatchOnceOptions {
 }
 
 /** Watches over one stream until it ends. @throws the signal's reason when it is aborted. */
-export function watchOnce(options: WatchOnceOptions): Promise<Ended> {
+export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
   const { connection, prefix, clusterId, avoid, signal, cursor, onOpen, onResponse } = options
   signal.throwIfAborted()
   return new Promise((resolve, reject) => {
@@ -40,7 +40,7 @@ export function watchOnce(options: WatchOnceOptions): Promise<Ended> {
       stopListening()
       signal.removeEventListener('abort', abort)
     }
-    const end = (next: Ended['next'], why: string) => {
+    const end = (next: WatchEnd['next'], why: string) => {
       stop()
       const stood = cursor() > beganAt || performance.now() - began > stoodMs
       resolve({ next, why, endpoint: stream.endpoint, stood })
@@ -80,7 +80,7 @@ export function watchOnce(options: WatchOnceOptions): Promise<Ended> {
   })
 }
 
-function nextAfter({ kind, reason }: ClusterFailure): Ended['next'] {
+function nextAfter({ kind, reason }: ClusterFailure): WatchEnd['next'] {
   if (reason === 'closed') return 'nothing'
   // Compacted past the cursor, or not allowed: only a new snapshot can tell.
   return kind === 'refused' ? 'snapshot' : 'watch'

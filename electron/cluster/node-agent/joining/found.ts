@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { drawPorts } from '../../etcd/local'
 import { readOrDrawCluster } from '../../etcd/local/cluster-file'
 import { identityIn, writeRecord } from '../record'
-import { type Entry, generationOf, type Roster } from '../rules/roster'
+import { type RosterEntry, generationOf, type Roster } from '../rules/roster'
 import { type Joined, joinedIn } from './join'
 
 /** Writes the first roll of a venue whose embedded cluster has one node. That node keeps its ports and its data. */
 export async function foundVenue(
   dataDir: string,
   namespace: string,
-  till: Pick<Entry, 'till' | 'name'>,
+  till: Pick<RosterEntry, 'till' | 'name'>,
 ): Promise<Joined> {
   const [node, ...others] = (await readOrDrawCluster(dataDir, 1)).nodes
   if (!node?.memberId || others.length > 0) throw new Error('The embedded cluster must have one node.')

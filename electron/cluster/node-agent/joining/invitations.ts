@@ -3,11 +3,11 @@ import { codeOf, invitationOpenMs } from '#shared/tills/invitation-code'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 import { drawPorts } from '../../etcd/local'
 import { isAtLeast } from '../../etcd/local/obtain/versions'
-import type { Opening } from '../network/door'
+import type { AgentHandshake } from '../network/door'
 import { commonEtcd } from '../node/program'
-import type { Parts } from '../parts'
-import { type Entry, entryOf, withKeepsData } from '../rules/roster'
-import type { Welcome } from './welcome'
+import type { NodeAgentDependencies } from '../parts'
+import { type RosterEntry, entryOf, withKeepsData } from '../rules/roster'
+import type { JoinWelcome } from './welcome'
 
 const wrongSecretsAtMost = 5
 
@@ -18,10 +18,10 @@ export interface Invite {
   isShown: boolean
 }
 
-export type Invitations = ReturnType<typeof keepInvitations>
+export type AgentInvitations = ReturnType<typeof keepInvitations>
 
 /** Each code lets one computer into the roll. */
-export function keepInvitations({ identity, memory, sight, log }: Parts) {
+export function keepInvitations({ identity, memory, sight, log }: NodeAgentDependencies) {
   const open = new Map<string, Invite & { code: string; until: string }>()
   let ended: InvitationsState['ended']
   let wrongSecrets = 0
@@ -33,7 +33,7 @@ export function keepInvitations({ identity, memory, sight, log }: Parts) {
   const endExpired = () => end(({ until }) => Date.parse(until) <= Date.now(), 'over')
   const withdraw = () => end(({ isShown }) => isShown, undefined)
 
-  async function newEntry(host: string): Promise<Entry> {
+  async function newEntry(host: string): Promise<RosterEntry> {
     const others = Object.values(memory.now.roll.computers)
     const [door = 0, client = 0, peer = 0] = await drawPorts(
       3,
@@ -74,8 +74,8 @@ export function keepInvitations({ identity, memory, sight, log }: Parts) {
 
     async admit(
       id: string,
-      { secret, host, etcd, isRunning }: Extract<Opening, { is: 'join' }>,
-    ): Promise<Welcome> {
+      { secret, host, etcd, isRunning }: Extract<AgentHandshake, { is: 'join' }>,
+    ): Promise<JoinWelcome> {
       endExpired()
       const { roll: roster } = memory.now
       const invitation = open.get(secret)

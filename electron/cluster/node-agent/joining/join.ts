@@ -9,7 +9,7 @@ import { readLine, sendLine } from '../../../platform/processes/lines'
 import { putVenueAside, readRunning } from '../../data-folder'
 import type { EtcdBinary } from '../../etcd/local'
 import { minorOf } from '../../etcd/local/obtain/versions'
-import { knock, type Opening } from '../network/door'
+import { knock, type AgentHandshake } from '../network/door'
 import { programsIn } from '../node/program'
 import { identityIn, readRecord, writeRecord } from '../record'
 import { refused } from '../refuse'
@@ -111,7 +111,7 @@ async function showCode(code: Invitation, keeper: string, { dataDir, log }: Join
     const met = await meet()
     if (!met) throw unusable('silent')
     const etcd = program && minorOf(program.version)
-    sendLine(met.socket, { is: 'join', secret, host: hostname(), etcd, isRunning } satisfies Opening)
+    sendLine(met.socket, { is: 'join', secret, host: hostname(), etcd, isRunning } satisfies AgentHandshake)
     const { data: answer } = welcome.safeParse(
       await readLine(met.socket, answersWithinMs).catch(() => undefined),
     )

@@ -7,4 +7,4 @@ export const welcome = z.discriminatedUnion('is', [
   z.object({ is: z.literal('older-etcd'), needed: z.string() }),
   z.object({ is: z.enum(['over', 'struck', 'clone']) }),
 ])
-export type Welcome = z.infer<typeof welcome>
+export type JoinWelcome = z.infer<typeof welcome>

@@ -7,11 +7,11 @@ import { type Identity, idOf } from '../record'
 
 /** Tells a computer from its clone. `upMs` is how long the process has run. */
 export const run = z.object({ runId: z.string(), upMs: z.number() })
-export type Run = z.infer<typeof run>
+export type AgentRun = z.infer<typeof run>
 
 /** A port of the other computer's node, in the generation with this token. */
 export const way = z.object({ side: z.enum(['client', 'peer']), token: z.string() })
-export type Way = z.infer<typeof way>
+export type AgentRoute = z.infer<typeof way>
 
 /** The first line of each connection says what it is for. */
 const opening = z.discriminatedUnion('is', [
@@ -27,7 +27,7 @@ const opening = z.discriminatedUnion('is', [
     isRunning: z.boolean(),
   }),
 ])
-export type Opening = z.infer<typeof opening>
+export type AgentHandshake = z.infer<typeof opening>
 
 /** A connection to another computer, which has proved that it has the key with this `id`. */
 export interface Met {
@@ -60,7 +60,7 @@ export async function openDoor(options: {
   host: string
   port: number
   isKnown(id: string): boolean
-  onOpening(met: Met, opening: Opening): Promise<void> | void
+  onOpening(met: Met, opening: AgentHandshake): Promise<void> | void
 }): Promise<() => void> {
   const { identity, host, port, isKnown, onOpening } = options
   const server = createServer({ ...shown(identity), requestCert: true, handshakeTimeout })

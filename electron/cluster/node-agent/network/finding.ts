@@ -1,11 +1,11 @@
 import { lookup } from 'node:dns/promises'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { entryOf, idsIn } from '../rules/roster'
 import { openBeacon } from './beacon'
-import type { Links } from './links'
+import type { AgentLinks } from './links'
 
 /** Looks for the computers that this one has no link to. */
-export function findOthers({ identity, memory, log }: Parts, links: Links) {
+export function findOthers({ identity, memory, log }: NodeAgentDependencies, links: AgentLinks) {
   const calling = new Set<string>()
   let sendBeacon: (() => void) | undefined
   const missing = () =>

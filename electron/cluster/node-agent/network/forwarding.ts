@@ -1,14 +1,14 @@
 import { createServer, type Server } from 'node:net'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { entryOf } from '../rules/roster'
-import type { Links } from './links'
+import type { AgentLinks } from './links'
 
 /**
  * Makes the other computers' nodes appear on this one's loopback, so that etcd never learns an address that can change. A
  * port is open only while its link is, so a call to a silent computer fails at once.
  * @returns a function that opens and closes the ports
  */
-export function forwarding({ memory, log }: Parts, links: Links): () => void {
+export function forwarding({ memory, log }: NodeAgentDependencies, links: AgentLinks): () => void {
   const servers = new Map<number, Server>()
   const taken = new Set<number>()
 

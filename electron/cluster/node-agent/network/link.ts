@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto'
 import { connect, type Socket } from 'node:net'
 import { z } from 'zod'
 import { linesOf, sendLine } from '../../../platform/processes/lines'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { entryOf } from '../rules/roster'
-import { type Word, word } from '../rules/word'
-import { knock, type Met, type Opening, type Run, type Way, way } from './door'
+import { type AgentReport, word } from '../rules/word'
+import { knock, type Met, type AgentHandshake, type AgentRun, type AgentRoute, way } from './door'
 
 /** A computer that is silent for this long is off, asleep, or has another address. */
 export const silenceMs = 3_000
@@ -15,7 +15,7 @@ const message = z.discriminatedUnion('is', [
   way.extend({ is: z.literal('call-back'), ticket: z.string() }),
   z.object({ is: z.enum(['sell-here', 'drill', 'restart']) }),
 ])
-export type Message = z.infer<typeof message>
+export type AgentMessage = z.infer<typeof message>
 
 /**
  * The lasting connection to one other computer, with the tunnels that carry etcd's traffic. The side that opened the link
@@ -26,15 +26,15 @@ export class Link {
   /** Both run on one machine, so each reaches the other's node without a tunnel. */
   readonly isLocal: boolean
   readonly startedAt: number
-  word: Word | undefined
+  word: AgentReport | undefined
   heardAt = performance.now()
   readonly #tunnels = new Set<Socket>()
   readonly #awaited = new Map<string, Socket>()
 
   constructor(
-    private readonly dependencies: Parts & Pick<Run, 'runId'>,
+    private readonly dependencies: NodeAgentDependencies & Pick<AgentRun, 'runId'>,
     private readonly met: Met,
-    readonly run: Run,
+    readonly run: AgentRun,
     readonly isOutgoing: boolean,
   ) {
     this.address = met.socket.remoteAddress ?? ''
@@ -43,7 +43,7 @@ export class Link {
   }
 
   /** Resolves when the link has ended. A message of a later release is passed over. */
-  async listen(onMessage: (message: Message) => void): Promise<void> {
+  async listen(onMessage: (message: AgentMessage) => void): Promise<void> {
     for await (const line of linesOf(this.met.socket, silenceMs)) {
       this.heardAt = performance.now()
       const { data } = message.safeParse(line)
@@ -53,12 +53,12 @@ export class Link {
     this.close()
   }
 
-  send(message: Message): void {
+  send(message: AgentMessage): void {
     sendLine(this.met.socket, message)
   }
 
   /** Carries a connection of this computer to the other's node. */
-  carry(near: Socket, side: Way['side']): void {
+  carry(near: Socket, side: AgentRoute['side']): void {
     const { token } = this.own.memory.now.roll.generation
     this.#keep(near)
     if (this.isOutgoing) return void this.#dig(near, { is: 'tunnel', side, token, runId: this.own.runId })
@@ -69,7 +69,7 @@ export class Link {
   }
 
   /** Takes a tunnel that the other computer has opened. */
-  accept(far: Socket, opening: Extract<Opening, { is: 'tunnel' | 'called-back' }>): void {
+  accept(far: Socket, opening: Extract<AgentHandshake, { is: 'tunnel' | 'called-back' }>): void {
     const near = opening.is === 'tunnel' ? this.#toOwnNode(opening) : this.#awaited.get(opening.ticket)
     if (opening.is === 'called-back') this.#awaited.delete(opening.ticket)
     this.#join(near, far)
@@ -85,18 +85,18 @@ export class Link {
   }
 
   /** It calls back even without a node, so that the other side learns at once that there is none. */
-  #callBack({ ticket, ...way }: Way & { ticket: string }): void {
+  #callBack({ ticket, ...way }: AgentRoute & { ticket: string }): void {
     void this.#dig(this.#toOwnNode(way), { is: 'called-back', ticket, runId: this.own.runId })
   }
 
-  #toOwnNode({ side, token }: Way): Socket | undefined {
+  #toOwnNode({ side, token }: AgentRoute): Socket | undefined {
     const { roll: roster } = this.own.memory.now
     if (token !== roster.generation.token) return undefined
     const port = entryOf(roster, this.own.identity.id).ports[side]
     return this.#keep(connect({ host: '127.0.0.1', port, noDelay: true }))
   }
 
-  async #dig(near: Socket | undefined, opening: Opening): Promise<void> {
+  async #dig(near: Socket | undefined, opening: AgentHandshake): Promise<void> {
     const { door } = entryOf(this.own.memory.now.roll, this.met.id).ports
     const far = await knock(this.own.identity, this.address, door).catch(() => undefined)
     if (far?.id !== this.met.id) {

@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { z } from 'zod'
 import { readLine, sendLine } from '../../../platform/processes/lines'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { entryOf, idsIn, merged, withStruck } from '../rules/roster'
 import { nameIn } from '../rules/view'
-import { furthestOfBoth, type Word } from '../rules/word'
-import { knock, type Met, type Opening, type Run, run } from './door'
-import { Link, type Message, silenceMs } from './link'
+import { furthestOfBoth, type AgentReport } from '../rules/word'
+import { knock, type Met, type AgentHandshake, type AgentRun, run } from './door'
+import { Link, type AgentMessage, silenceMs } from './link'
 
 const reply = z.discriminatedUnion('is', [
   run.extend({ is: z.literal('link') }),
@@ -17,21 +17,21 @@ const reply = z.discriminatedUnion('is', [
 /** A clone keeps calling, and so hears this verdict again and again while the original runs. */
 const cloneForMs = 10_000
 
-export type Links = ReturnType<typeof keepLinks>
+export type AgentLinks = ReturnType<typeof keepLinks>
 
 /** One link to each other computer of the roll. What they say goes into this computer's memory. */
 export function keepLinks(
-  parts: Parts,
+  parts: NodeAgentDependencies,
   on: { change(): void; order(order: 'sell-here' | 'drill' | 'restart'): void },
 ) {
   const { identity, memory, log } = parts
   const links = new Map<string, Link>()
   const runId = randomUUID()
-  const hello = () => ({ is: 'link', runId, upMs: performance.now() }) satisfies Opening
+  const hello = () => ({ is: 'link', runId, upMs: performance.now() }) satisfies AgentHandshake
   const belongs = (id: string) => idsIn(memory.now.roll).includes(id)
   let isCloneUntil = 0
 
-  function hear(id: string, link: Link, word: Word): void {
+  function hear(id: string, link: Link, word: AgentReport): void {
     const { roll: own, reached, lastHeard } = memory.now
     if (word.roll.houseId !== own.houseId) return
     const roster = merged(own, word.roll)
@@ -44,7 +44,7 @@ export function keepLinks(
     on.change()
   }
 
-  async function use(met: Met, run: Run, isOutgoing: boolean): Promise<void> {
+  async function use(met: Met, run: AgentRun, isOutgoing: boolean): Promise<void> {
     const { id } = met
     const known = links.get(id)
     // When two call each other at once, both keep the call of the one with the lower id.
@@ -71,7 +71,7 @@ export function keepLinks(
   }
 
   /** Of two processes with one key, the younger is the clone. After a restart, the older one is silent. */
-  async function isClone(id: string, { runId, upMs }: Run): Promise<boolean> {
+  async function isClone(id: string, { runId, upMs }: AgentRun): Promise<boolean> {
     const startedAt = performance.now() - upMs
     if (id === identity.id) return startedAt > 0
     const known = links.get(id)
@@ -94,7 +94,7 @@ export function keepLinks(
     belongs,
     all: links as ReadonlyMap<string, Link>,
     isClone: () => performance.now() < isCloneUntil,
-    tellAll(message: Message): void {
+    tellAll(message: AgentMessage): void {
       for (const link of links.values()) link.send(message)
     },
 
@@ -114,7 +114,7 @@ export function keepLinks(
       return data !== undefined
     },
 
-    async answer(met: Met, opening: Exclude<Opening, { is: 'join' }>): Promise<void> {
+    async answer(met: Met, opening: Exclude<AgentHandshake, { is: 'join' }>): Promise<void> {
       const { id, socket } = met
       const link = links.get(id)
       if (opening.is !== 'link') {

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { mkdir, rename, rm, syncFolder } from '../../../platform/os/file-system'
 import { endLeftovers } from '../../etcd/local/leftovers'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 
 export const nodesFolder = (folder: string): string => join(folder, 'etcd')
 
@@ -21,7 +21,7 @@ export async function moveIn(folder: string, from: string, home: string): Promis
 }
 
 /** Takes the first computer's node over from its application. @throws LocalClusterFailure while that still runs it */
-export async function adopt({ dataDir, folder, memory, log }: Parts, home: string): Promise<void> {
+export async function adopt({ dataDir, folder, memory, log }: NodeAgentDependencies, home: string): Promise<void> {
   const { adopts } = memory.now
   if (adopts === undefined) return
   await endLeftovers(join(dataDir, 'etcd', 'processes.json'), log)
@@ -31,7 +31,7 @@ export async function adopt({ dataDir, folder, memory, log }: Parts, home: strin
 
 /** Deletes this generation's former nodes. Another generation's may have sales that the venue lacks, so they are put aside. */
 export async function clearFormerNodes(
-  { dataDir, folder, memory, log }: Parts,
+  { dataDir, folder, memory, log }: NodeAgentDependencies,
   home: string | undefined,
 ): Promise<void> {
   const prefix = prefixOf(memory.now.roll.generation.token)

@@ -3,33 +3,33 @@ import { mkdir } from '../../../platform/os/file-system'
 import { identifySelf } from '../../../platform/os/processes'
 import { connect } from '../../etcd/connection'
 import type { EtcdBinary } from '../../etcd/local'
-import type { ClusterNode } from '../../etcd/local/cluster-shape'
+import type { LocalNodeConfig } from '../../etcd/local/cluster-shape'
 import { databaseBytes, hasOutgrown, quotaFor } from '../../etcd/local/database-size'
 import { unknownSettings } from '../../etcd/local/fit-etcd'
 import { endLeftovers } from '../../etcd/local/leftovers'
 import { clientUrl, nodeArguments, nodeDataPath } from '../../etcd/local/node-arguments'
 import { refuseTakenPorts } from '../../etcd/local/ports'
 import { supervise } from '../../etcd/local/supervision'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { entryOf, membersIn, type Roster } from '../rules/roster'
 import { nameIn } from '../rules/view'
 
 /** etcd's default, which holds on a Wi-Fi that loses packets. */
 const electionMs = 1_000
 
-export function nodeAt(roster: Roster, id: string, name = id): ClusterNode {
+export function nodeAt(roster: Roster, id: string, name = id): LocalNodeConfig {
   const { client, peer } = entryOf(roster, id).ports
   return { name, clientPort: client, peerPort: peer }
 }
 
 /** Ends the node that a killed node agent has left. */
-export const endLeftNode = ({ folder, log }: Parts) => endLeftovers(join(folder, 'processes.json'), log)
+export const endLeftNode = ({ folder, log }: NodeAgentDependencies) => endLeftovers(join(folder, 'processes.json'), log)
 
 export type NodeProcess = Awaited<ReturnType<typeof startNode>>
 
 /** Starts this computer's node once, in `home`. It ends with the node agent. @throws LocalClusterFailure */
 export async function startNode(
-  { identity, folder, log }: Parts,
+  { identity, folder, log }: NodeAgentDependencies,
   roster: Roster,
   home: string,
   binary: EtcdBinary,

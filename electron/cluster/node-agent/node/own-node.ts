@@ -6,9 +6,9 @@ import { LocalClusterFailure, messageOf } from '../../etcd/local/failure'
 import { readLogEnd } from '../../etcd/local/log-end'
 import { nodeDataPath } from '../../etcd/local/node-arguments'
 import { lastComplaint } from '../../etcd/local/node-log'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { isWhole, startsUnasked, trustedForMs } from '../rules/may-start'
-import { type Member, memberOf } from '../rules/roster'
+import { type RosterMember, memberOf } from '../rules/roster'
 import { furthestOfBoth, leaderIn, type NodeReport } from '../rules/word'
 import { adopt, clearFormerNodes, nodeFolder } from './node-folders'
 import { type NodeProcess, startNode } from './node-process'
@@ -37,7 +37,7 @@ export type OwnNode = ReturnType<typeof tendNode>
 
 /** Runs the node that the roll gives this computer, whenever the rules allow it. */
 export function tendNode(
-  parts: Parts & { etcd(): Promise<EtcdBinary>; isBarred(): boolean; hearsAll(): boolean },
+  parts: NodeAgentDependencies & { etcd(): Promise<EtcdBinary>; isBarred(): boolean; hearsAll(): boolean },
 ) {
   const { identity, memory, folder, sight, log } = parts
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
@@ -81,7 +81,7 @@ export function tendNode(
   }
 
   /** @returns undefined if it has stopped the node */
-  async function watch(tended: Tended, member: Member): Promise<NodeState | undefined> {
+  async function watch(tended: Tended, member: RosterMember): Promise<NodeState | undefined> {
     if (!tended.running) return undefined
     const { process, progress } = tended.running
     progress.note((await process.connection.members())[0])
@@ -104,7 +104,7 @@ export function tendNode(
     return progress.leads ? 'leads' : 'follows'
   }
 
-  async function startIfAllowed(tended: Tended, member: Member): Promise<NodeState> {
+  async function startIfAllowed(tended: Tended, member: RosterMember): Promise<NodeState> {
     const seen = sight()
     const idle = (tended.logEnd ?? 0) < member.since ? 'copying' : 'stopped'
     if (!isWhole(seen, member, tended.logEnd)) return 'lost'

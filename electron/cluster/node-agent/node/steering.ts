@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Connection } from '../../etcd/model'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { nextStep } from '../rules/next-step'
 import { memberOf, membersIn, merged, urlOf } from '../rules/roster'
 import { nameIn } from '../rules/view'
@@ -10,7 +10,7 @@ import type { OwnNode } from './own-node'
  * Changes the members while this computer's node leads.
  * @returns a function that takes one step. It throws if etcd refuses, as it does for some seconds after each change.
  */
-export function steering({ identity, memory, sight, log }: Parts, node: OwnNode): () => Promise<void> {
+export function steering({ identity, memory, sight, log }: NodeAgentDependencies, node: OwnNode): () => Promise<void> {
   /** The leadership in which the roll was last compared with etcd. An earlier leader may have died in a step. */
   let comparedIn: string | undefined
 

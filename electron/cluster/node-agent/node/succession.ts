@@ -9,7 +9,7 @@ import type { EtcdBinary } from '../../etcd/local'
 import { readLogEnd } from '../../etcd/local/log-end'
 import { nodeDataPath } from '../../etcd/local/node-arguments'
 import { silenceMs } from '../network/link'
-import type { Parts } from '../parts'
+import type { NodeAgentDependencies } from '../parts'
 import { refused } from '../refuse'
 import { anyLeaderIn, heirIn } from '../rules/heir'
 import { type Generation, generationOf, majorityIn, merged, votersIn, withKeepsData } from '../rules/roster'
@@ -24,7 +24,7 @@ const electsWithinMs = 15_000
 const leadsWithinMs = 120_000
 
 /** `owed` is for the till, which records it in the new cluster. `seen` is the highest revision that the till knows. */
-export interface Occasion {
+export interface SuccessionTrigger {
   owed: unknown
   seen?: number | undefined
 }
@@ -32,7 +32,7 @@ export interface Occasion {
 export type Succession = ReturnType<typeof succession>
 
 /** Begins the venue's next generation on this computer. Until the roll is on the disk, nothing has changed. */
-export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
+export function succession(parts: NodeAgentDependencies & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
   const { identity, memory, folder, sight, log } = parts
   const draft = join(folder, 'next')
   const clear = () => rm(draft, { recursive: true, force: true })
@@ -61,7 +61,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
   }
 
   /** Makes a cluster of one from a snapshot. @returns the step that makes it the venue's */
-  async function prepare(snapshot: string, { seen, owed }: Occasion, wish?: Generation['wish']) {
+  async function prepare(snapshot: string, { seen, owed }: SuccessionTrigger, wish?: Generation['wish']) {
     const binary = await parts.etcd()
     const token = randomUUID()
     const own = nodeAt(memory.now.roll, identity.id, 'node')
@@ -107,7 +107,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
   return {
     isUnderWay: () => isReplacing,
 
-    takeOver: (occasion: Occasion) =>
+    takeOver: (occasion: SuccessionTrigger) =>
       alone(async () => {
         // A node agent that has just started has heard nobody yet, and a leader that has just died is not yet missed.
         await pause(Math.max(0, silenceMs - performance.now()))
@@ -135,7 +135,7 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
       }),
 
     /** A venue with three votes gets them back as soon as three computers are on. */
-    restore: ({ path, ...occasion }: Occasion & { path: string }) =>
+    restore: ({ path, ...occasion }: SuccessionTrigger & { path: string }) =>
       alone(async () => {
         const begin = await prepare(path, occasion, memory.now.roll.generation.wish)
         isReplacing = true

@@ -1,4 +1,4 @@
-import { idsIn, type Member, memberOf, votersIn } from './roster'
+import { idsIn, type RosterMember, memberOf, votersIn } from './roster'
 import { isRunning, type Sight } from './word'
 
 /** A take-over while the computer was off is unlikely within these times. */
@@ -14,7 +14,7 @@ export interface LastRun {
  * Whether a node has everything that it ever confirmed. One that has not would vote for a leader that lacks sales.
  * @param index where its log ends; undefined without a log of this member
  */
-export function isWhole({ reached }: Sight, { memberId, votes }: Member, index: number | undefined): boolean {
+export function isWhole({ reached }: Sight, { memberId, votes }: RosterMember, index: number | undefined): boolean {
   const noted = reached[memberId] ?? 0
   return index === undefined ? !votes && noted === 0 : index >= noted
 }

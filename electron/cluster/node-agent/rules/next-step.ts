@@ -2,7 +2,7 @@ import { dataKeepersIn, membersIn, votersIn } from './roster'
 import { isServing, nodeOf, type Sight } from './word'
 
 /** One change of the members. `wait`: a change is due, and this computer's node is not ready for it. */
-export interface Step {
+export interface MembershipAction {
   is: 'add' | 'promote' | 'remove' | 'hand-over' | 'wait'
   computer: string
 }
@@ -11,12 +11,12 @@ export interface Step {
  * The next step from the members that etcd has to those that the venue wishes. The leader never removes itself, and etcd
  * allows one copy at a time.
  */
-export function nextStep(sight: Sight, leader: string): Step | undefined {
+export function nextStep(sight: Sight, leader: string): MembershipAction | undefined {
   const { roll: roster } = sight
   const voters = votersIn(roster)
   const copy = membersIn(roster).find(({ votes }) => !votes)?.computer
   const wanted = wantedIn(sight, leader, copy)
-  const whenReady = (is: Step['is'], computer: string): Step => ({
+  const whenReady = (is: MembershipAction['is'], computer: string): MembershipAction => ({
     is: isServing(sight, computer) ? is : 'wait',
     computer,
   })

@@ -18,7 +18,7 @@ const entry = edited.extend({
   /** How many computers had joined before it. */
   rank: z.number().int(),
 })
-export type Entry = z.infer<typeof entry>
+export type RosterEntry = z.infer<typeof entry>
 
 const member = z.looseObject({
   computer: z.string(),
@@ -27,7 +27,7 @@ const member = z.looseObject({
   /** The log's index when it was added. A node that has come this far has the venue's data. */
   since: z.number(),
 })
-export type Member = z.infer<typeof member>
+export type RosterMember = z.infer<typeof member>
 
 /** One cluster of the venue. A take-over or a restore begins the next. */
 const generation = z.looseObject({
@@ -97,9 +97,9 @@ export const idsIn = ({ computers, struck }: Roster): string[] =>
 export const dataKeepersIn = (roster: Roster): string[] =>
   idsIn(roster).filter(id => roster.keepsData[id]?.is)
 
-export const membersIn = (roster: Roster): Member[] => roster.generation.members.list
+export const membersIn = (roster: Roster): RosterMember[] => roster.generation.members.list
 
-export const memberOf = (roster: Roster, id: string): Member | undefined =>
+export const memberOf = (roster: Roster, id: string): RosterMember | undefined =>
   membersIn(roster).find(({ computer }) => computer === id)
 
 export const votersIn = (roster: Roster): string[] =>
@@ -108,7 +108,7 @@ export const votersIn = (roster: Roster): string[] =>
 export const majorityIn = (roster: Roster): number => Math.floor(votersIn(roster).length / 2) + 1
 
 /** Nothing ever leaves the roll, so every id that it names has an entry. */
-export function entryOf({ computers }: Roster, id: string): Entry {
+export function entryOf({ computers }: Roster, id: string): RosterEntry {
   const found = computers[id]
   if (!found) throw new Error(`The roster has no computer ${id}.`)
   return found
@@ -127,7 +127,7 @@ export const withStruck = (roster: Roster, id: string): Roster => merged(roster,
 /** The generation that begins with one computer's node. */
 export const generationOf = (
   begun: Pick<Generation, 'number' | 'at' | 'token'>,
-  { computer, memberId }: Pick<Member, 'computer' | 'memberId'>,
+  { computer, memberId }: Pick<RosterMember, 'computer' | 'memberId'>,
   { votes, isChosen }: Pick<Generation['wish'], 'votes' | 'isChosen'> = { votes: 1, isChosen: false },
 ): Generation => ({
   ...begun,

@@ -19,7 +19,7 @@ export type NodeReport = z.infer<typeof nodeReport>
 
 /** By member id: an index that the node is known to have had on its disk. */
 export const reached = z.record(z.string(), z.number())
-export type Reached = z.infer<typeof reached>
+export type ReachedPosition = z.infer<typeof reached>
 
 /** What a computer tells the others twice a second. */
 export const word = z.looseObject({
@@ -31,16 +31,16 @@ export const word = z.looseObject({
   /** The computer whose node it has heard to lead. */
   leader: z.string().optional(),
 })
-export type Word = z.infer<typeof word>
-export type Said = Pick<Word, 'node' | 'reaches' | 'leader'>
+export type AgentReport = z.infer<typeof word>
+export type NodeObservation = Pick<AgentReport, 'node' | 'reaches' | 'leader'>
 
 /** What one computer knows now. Every rule decides on this alone. */
 export interface Sight {
   me: string
   roll: Roster
-  reached: Reached
+  reached: ReachedPosition
   /** The last word of each computer that answers, and this one's own. */
-  words: ReadonlyMap<string, Said>
+  words: ReadonlyMap<string, NodeObservation>
 }
 
 /** A report about a node that the computer had earlier counts as none. */
@@ -62,7 +62,7 @@ export function leaderIn(sight: Sight): string | undefined {
   return leading.sort((a, b) => termOf(b) - termOf(a))[0]
 }
 
-export function furthestOfBoth(roster: Roster, local: Reached, heard: Reached): Reached {
+export function furthestOfBoth(roster: Roster, local: ReachedPosition, heard: ReachedPosition): ReachedPosition {
   const furthest = (memberId: string) => Math.max(local[memberId] ?? 0, heard[memberId] ?? 0)
   return Object.fromEntries(
     roster.generation.members.list.map(({ memberId }) => [memberId, furthest(memberId)]),

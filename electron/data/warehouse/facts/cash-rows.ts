@@ -7,7 +7,7 @@ import { markOfPaper, type Settlement } from '#shared/drawers/settlement'
 import { safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Account } from '#shared/reports/accounts'
-import type { Deed } from '../../keyspace'
+import type { AuditedAction } from '../../keyspace'
 import type { CountRow, IssuedGiftRow, MovementRow, PayoutRow } from '../schema/books'
 import type { MomentOf } from './occasions'
 
@@ -79,7 +79,7 @@ export function countRows({ z, shift, report, at }: Closing, momentOf: MomentOf,
 }
 
 /** A gift card that a manager issued or cancelled. Only the audit trail knows when that was. */
-export function issuedGiftRows(record: Deed, momentOf: MomentOf, key: string): IssuedGiftRow[] {
+export function issuedGiftRows(record: AuditedAction, momentOf: MomentOf, key: string): IssuedGiftRow[] {
   const issued = detailOf(record, 'gift-issued')
   const { amountMinor, currency } = issued ?? detailOf(record, 'gift-cancelled') ?? {}
   if (!amountMinor || !currency) return []

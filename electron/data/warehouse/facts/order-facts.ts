@@ -9,12 +9,12 @@ import { deposits, goods } from '../schema/books'
 import type { RowOf } from '../schema/column'
 import {
   goneTickets,
-  type OrderRow,
+  type OrderFactRow,
   orders,
   payments,
   reservations,
   strayCharges,
-  type TicketRow,
+  type TicketFactRow,
   tickets,
 } from '../schema/tables'
 import { goneTicketRows } from './entry-rows'
@@ -42,12 +42,12 @@ export const orderTables = {
   reservations,
   goneTickets,
 }
-type Name = keyof typeof orderTables
+type OrderTableName = keyof typeof orderTables
 
 /** An order's rows in the warehouse. */
-export type OrderFacts = { [Own in Name]: RowOf<(typeof orderTables)[Own]['columns']>[] }
+export type OrderFacts = { [Own in OrderTableName]: RowOf<(typeof orderTables)[Own]['columns']>[] }
 
-const names = Object.keys(orderTables) as Name[]
+const names = Object.keys(orderTables) as OrderTableName[]
 
 /** Each of those tables with its rows of an order. */
 export const rowsByTable = (facts: OrderFacts) => names.map(name => [orderTables[name], facts[name]] as const)
@@ -79,7 +79,7 @@ export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
   }
 }
 
-function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderRow {
+function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderFactRow {
   const startedAt = Date.parse(order.startedAt)
   const made = momentIn(shiftOf(order), order.settledAt ?? order.startedAt, momentOf)
   return {
@@ -112,7 +112,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
 }
 
 /** A ticket that leaves is no longer owed at all, even if the venue keeps some of its price. */
-function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
+function ticketRows(order: Order, momentOf: MomentOf): TicketFactRow[] {
   const owed = new Map<TicketLine, number>()
   const isBefore = order.payments[0]?.method === 'before' && !order.payments[0].isDeposit
   return flowsOf(order).map(flow => {
@@ -123,7 +123,7 @@ function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
   })
 }
 
-function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, momentOf: MomentOf): TicketRow {
+function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, momentOf: MomentOf): TicketFactRow {
   const {
     kind,
     line,

@@ -12,7 +12,7 @@ import {
   type Aggregate,
   type Claim,
   type ClosedMonth,
-  type Deed,
+  type AuditedAction,
   keyspace,
   type StoredBasket,
   type StoredOrder,
@@ -30,10 +30,10 @@ import { factsOf, orderTables, rowsByTable } from './order-facts'
 import { zoneRows } from './zone-rows'
 
 /** One key's rows in the warehouse, in one table or several. */
-type Rows = readonly (readonly [table: AnyTable, rows: readonly object[]])[]
+type RowsByTable = readonly (readonly [table: AnyTable, rows: readonly object[]])[]
 
 /** How a kind of key becomes rows. */
-export interface Telling {
+export interface FactSource {
   kind: Aggregate
   /** The tables in which the kind can have rows. */
   tables: readonly AnyTable[]
@@ -45,10 +45,10 @@ export interface Telling {
    */
   readWhole?(text: string): unknown
   /** @param key the parts of the etcd key, which its rows have in the key column of these tables */
-  rows(value: unknown, momentOf: (at: number) => VenueMoment, key: string): Rows
+  rows(value: unknown, momentOf: (at: number) => VenueMoment, key: string): RowsByTable
 }
 
-const all: readonly Telling[] = [
+const all: readonly FactSource[] = [
   {
     kind: keyspace.order,
     tables: Object.values(orderTables),
@@ -213,20 +213,20 @@ const all: readonly Telling[] = [
     kind: keyspace.audit,
     tables: [issuedGifts],
     isSilent: text => !text.includes('"action":"gift-'),
-    rows: (value, momentOf, key) => [[issuedGifts, issuedGiftRows(value as Deed, momentOf, key)]],
+    rows: (value, momentOf, key) => [[issuedGifts, issuedGiftRows(value as AuditedAction, momentOf, key)]],
   },
   {
     kind: keyspace.recovered,
     tables: [issuedGifts],
     isSilent: text => !text.includes('"action":"gift-'),
     rows(value, momentOf, key) {
-      const { deed } = value as { deed?: Deed }
+      const { deed } = value as { deed?: AuditedAction }
       return [[issuedGifts, deed ? issuedGiftRows(deed, momentOf, key) : []]]
     },
   },
 ]
 
 /** The kinds of keys that the warehouse keeps something of, by their name. */
-export const tellings: ReadonlyMap<string, Telling> = new Map(
+export const tellings: ReadonlyMap<string, FactSource> = new Map(
   all.map(telling => [telling.kind.name, telling]),
 )

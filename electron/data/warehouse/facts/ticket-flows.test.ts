@@ -34,7 +34,7 @@ const line = (slot: number, priceMinor: number, eventId = 'concert'): TicketLine
   priceMinor,
 })
 
-interface Sold {
+interface TestSale {
   lines: readonly TicketLine[]
   discountMinor?: number
   feeMinor?: number
@@ -43,7 +43,7 @@ interface Sold {
 }
 
 /** An order as the engine makes one, paid in cash and by card. */
-function soldOrder({ lines, discountMinor = 0, feeMinor = 0, cardShare = 0 }: Sold): Order {
+function soldOrder({ lines, discountMinor = 0, feeMinor = 0, cardShare = 0 }: TestSale): Order {
   const discounts = discountMinor > 0 ? [{ name: 'Friends', amountMinor: discountMinor }] : []
   const charges = {
     tax: { name: 'VAT', basisPoints: 1_350 },
@@ -129,7 +129,7 @@ const exchange = async (
 const cancel = (order: Order, day: number) =>
   afterStep(order, day, cancelledEventPlan(connection, by, { operationId: `op-${day}`, eventId: 'concert' }))
 
-interface Sale {
+interface GeneratedSale {
   prices: number[]
   /** Fractions: the discount on the prices, and the share paid by card. */
   off: number
@@ -137,7 +137,7 @@ interface Sale {
   feeMinor: number
 }
 
-interface Step {
+interface GeneratedStep {
   what: 'refund' | 'exchange' | 'cancel' | 'void'
   /** A fraction of the remaining tickets, and of their worth. */
   share: number
@@ -145,7 +145,7 @@ interface Step {
 }
 
 /** A full discount. The first exchange spreads it over both tickets, and the second gives money back. */
-const discountSpreadAnew: [Sale, Step[]] = [
+const discountSpreadAnew: [GeneratedSale, GeneratedStep[]] = [
   { prices: [0, 2], off: 1, feeMinor: 0, cardShare: 0 },
   [
     { what: 'exchange', share: 0.1, to: [1] },
@@ -227,12 +227,12 @@ describe('the movements of an order', () => {
 
   it('add up to what was taken less what was given back, whatever happened to the order', async () => {
     const prices = fc.array(fc.nat(120_00), { minLength: 1, maxLength: 6 })
-    const step: fc.Arbitrary<Step> = fc.record({
+    const step: fc.Arbitrary<GeneratedStep> = fc.record({
       what: fc.constantFrom('refund' as const, 'exchange' as const, 'cancel' as const, 'void' as const),
       share: fc.double({ min: 0, max: 1, noNaN: true }),
       to: prices,
     })
-    const sold: fc.Arbitrary<Sale> = fc.record({
+    const sold: fc.Arbitrary<GeneratedSale> = fc.record({
       prices,
       off: fc.double({ min: 0, max: 1, noNaN: true }),
       feeMinor: fc.nat(3_00),

@@ -95,15 +95,15 @@ const leftInArea = `
   coalesce(unpriced, 0)`
 
 /** Which places a report counts. `parts` defines the areas with their capacities; `among` narrows a table of slots. */
-interface Counted {
+interface OccupancyQueryParts {
   parts: string
   among(table: string): string
 }
 
-const everyPlace: Counted = { parts: 'parts AS (FROM areas)', among: table => table }
+const everyPlace: OccupancyQueryParts = { parts: 'parts AS (FROM areas)', among: table => table }
 
 /** The places that the ticket types named `$ticket` sell. A place counts as taken whichever type has sold it. */
-const placesOfTicket: Counted = {
+const placesOfTicket: OccupancyQueryParts = {
   parts: `
     named AS (
       SELECT DISTINCT event_id, area_id, zone FROM offers JOIN ticket_types USING (type_key) SEMI JOIN ahead USING (event_id)

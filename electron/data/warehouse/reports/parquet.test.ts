@@ -5,11 +5,11 @@ import { DuckDBInstance } from '@duckdb/node-api'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { catalogues } from '#shared/languages/all'
 import { parquetOf } from '#shared/reports/report-parquet'
-import type { ToldReport } from '#shared/reports/report-sheet'
+import type { ExportableReport } from '#shared/reports/report-sheet'
 
 /* A report exported as Parquet, as another program reads it. */
 
-const told: ToldReport = {
+const told: ExportableReport = {
   name: 'by-event',
   rows: [],
   books: catalogues.en,
@@ -29,7 +29,7 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true, force: true }))
 
 /** Its columns by name, with their types, and its rows. */
-async function opened(report: ToldReport) {
+async function opened(report: ExportableReport) {
   const path = join(folder, 'report.parquet')
   await writeFile(path, new Uint8Array(await parquetOf(report)))
   const database = await DuckDBInstance.create(':memory:')

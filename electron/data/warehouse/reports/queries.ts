@@ -35,7 +35,7 @@ const conditions = {
   hour: 'hour = $hour',
   method: "(method = $method OR ($method = 'rounding' AND rounding_minor <> 0))",
 } satisfies Partial<Record<keyof ReportFilter, string>>
-type Part = keyof typeof conditions
+type QueryConditionName = keyof typeof conditions
 
 /**
  * The start of every query: selects the tickets, orders, payments and events of its page. Names are joined after
@@ -48,7 +48,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     'day BETWEEN $from::DATE AND $until::DATE',
     ...(isOneOfMany ? ['currency = $currency'] : []),
   ]
-  const asked = (...parts: Part[]) =>
+  const asked = (...parts: QueryConditionName[]) =>
     parts.filter(part => filter[part] !== undefined).map(part => conditions[part])
   const where = (...all: string[]) => (all.length > 0 ? `WHERE ${all.join(' AND ')}` : '')
   const ofEvent = asked('productionId', 'eventId', 'eventIds', 'eventType')

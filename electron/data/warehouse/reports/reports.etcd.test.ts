@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
 import type { ReportFilter } from '#shared/reports/contract'
 import { type ReportName, reportNames, reports } from '#shared/reports/reports'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put, remove } from '../../../cluster/etcd/txn'
 import { publishPlan } from '../../../tools/testing/halls'
@@ -98,7 +98,7 @@ it('counts the tickets that an exchange takes back as come back, and not against
 it('row 14: tells revenue by type of event, and sales by ticket type', async () => {
   await using own = await openReportingVenue()
   const { selling, seller, events } = own.till
-  const sell = (wanted: Wanted[], expectedMinor: number) =>
+  const sell = (wanted: PlaceSelection[], expectedMinor: number) =>
     selling.sellAtOnce(seller, { orderId: newId(), wanted, expectedMinor, payments: cash(expectedMinor) })
   const plan = await publishPlan(own.till.halls, gridPlan({ rows: 1, seats: 3 }))
   for (const [n, play] of ['first', 'second'].entries()) {

@@ -5,7 +5,7 @@ import { usualName } from './run-places'
 export type Query = string | ((filter: ReportFilter) => string)
 
 /** A report that adds up the rows of another by production, so that the two cannot disagree. */
-interface Run {
+interface RunQuery {
   /** The report with a row for each date. */
   of: ReportName
   /** The SQL of the columns that are not sums. One that is no aggregate tells a production's rows apart. */
@@ -42,7 +42,7 @@ const runs = {
   },
   'abandoned-by-production': { of: 'abandoned', others: { step: 'own.step' }, order: 'sum(own.worth) DESC' },
   'due-by-production': { of: 'due-by-date', order: 'sum(own.due) DESC' },
-} as const satisfies Partial<Record<ReportName, Run>>
+} as const satisfies Partial<Record<ReportName, RunQuery>>
 export type RunName = keyof typeof runs
 
 const naming = {
@@ -59,7 +59,7 @@ const productions = `
   FROM chosen_events LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id) GROUP BY production_id`
 
 function addedUp(name: RunName, ofDates: string): string {
-  const { of, others, order }: Run = runs[name]
+  const { of, others, order }: RunQuery = runs[name]
   const given: Record<string, string> = { ...naming, ...others }
   // A query continues a WITH clause, so the inner one needs a clause to continue.
   return `

@@ -13,21 +13,21 @@ interface ValueOf {
 }
 export type ColumnKind = keyof ValueOf
 
-export interface Column<K extends ColumnKind = ColumnKind, Optional extends boolean = boolean> {
+export interface WarehouseColumn<K extends ColumnKind = ColumnKind, Optional extends boolean = boolean> {
   kind: K
   isOptional: Optional
 }
 
-export type Columns = Readonly<Record<string, Column>>
+export type WarehouseColumns = Readonly<Record<string, WarehouseColumn>>
 
 /** A row of a table with these columns, as it is written. */
-export type RowOf<C extends Columns> = {
-  [N in keyof C]: C[N] extends Column<infer K, infer Optional>
+export type RowOf<C extends WarehouseColumns> = {
+  [N in keyof C]: C[N] extends WarehouseColumn<infer K, infer Optional>
     ? ValueOf[K] | (Optional extends true ? undefined : never)
     : never
 }
 
-export interface Table<C extends Columns = Columns> {
+export interface WarehouseTable<C extends WarehouseColumns = WarehouseColumns> {
   name: string
   /** The column whose value all rows of one record share: they are written anew together. */
   key: keyof C & string
@@ -39,7 +39,7 @@ export interface Table<C extends Columns = Columns> {
   endsIn?: keyof C & string
 }
 
-const column = <K extends ColumnKind>(kind: K): Column<K, false> => ({ kind, isOptional: false })
+const column = <K extends ColumnKind>(kind: K): WarehouseColumn<K, false> => ({ kind, isOptional: false })
 
 export const text = column('text')
 export const count = column('count')
@@ -49,7 +49,7 @@ export const day = column('day')
 export const instant = column('instant')
 
 /** A nullable column. */
-export function optional<K extends ColumnKind>(base: Column<K, false>): Column<K, true> {
+export function optional<K extends ColumnKind>(base: WarehouseColumn<K, false>): WarehouseColumn<K, true> {
   return { ...base, isOptional: true }
 }
 
@@ -57,21 +57,21 @@ type TableName = keyof typeof tablesText
 type ColumnName<Name extends TableName> = keyof (typeof tablesText)[Name]['columns']
 
 /** Exactly the columns that the catalogue describes for this table. */
-type Described<Name extends TableName, C> = C &
-  Record<ColumnName<Name>, Column> &
+type DocumentedColumns<Name extends TableName, C> = C &
+  Record<ColumnName<Name>, WarehouseColumn> &
   Record<Exclude<keyof C, ColumnName<Name>>, never>
 
 /** The columns of a view. Like those of a table, each needs its description in the catalogue. */
-export const described = <Name extends TableName, const C extends Columns>(
+export const described = <Name extends TableName, const C extends WarehouseColumns>(
   _view: Name,
-  columns: Described<Name, C>,
+  columns: DocumentedColumns<Name, C>,
 ): C => columns
 
-export function table<Name extends TableName, const C extends Columns>(
+export function table<Name extends TableName, const C extends WarehouseColumns>(
   name: Name,
   key: keyof C & string,
-  columns: Described<Name, C>,
-  more: Pick<Table<C>, 'endsIn'> = {},
-): Table<C> {
+  columns: DocumentedColumns<Name, C>,
+  more: Pick<WarehouseTable<C>, 'endsIn'> = {},
+): WarehouseTable<C> {
   return { name, key, columns, ...more }
 }

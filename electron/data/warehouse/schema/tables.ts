@@ -18,7 +18,7 @@ import {
   minor,
   optional,
   type RowOf,
-  type Table,
+  type WarehouseTable,
   table,
   text,
 } from './column'
@@ -55,7 +55,7 @@ export const tickets = table('tickets', 'order_id', {
   event_day: day,
   cause: text,
 })
-export type TicketRow = RowOf<typeof tickets.columns>
+export type TicketFactRow = RowOf<typeof tickets.columns>
 
 export const payments = table('payments', 'order_id', {
   ...ofOrder,
@@ -97,7 +97,7 @@ export const orders = table('orders', 'order_id', {
   blank_day: optional(day),
   goods_minor: minor,
 })
-export type OrderRow = RowOf<typeof orders.columns>
+export type OrderFactRow = RowOf<typeof orders.columns>
 
 export const reservations = table('reservations', 'order_id', {
   ...ofOrder,
@@ -243,7 +243,7 @@ export const terminals = table('terminals', 'terminal_id', {
   hosted_by: optional(text),
 })
 
-export type AnyTable = Omit<Table, 'key' | 'endsIn'> & { key: string; endsIn?: string }
+export type AnyTable = Omit<WarehouseTable, 'key' | 'endsIn'> & { key: string; endsIn?: string }
 
 /** Every table of the warehouse. */
 export const tables: readonly AnyTable[] = [

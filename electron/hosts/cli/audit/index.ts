@@ -5,14 +5,14 @@ import { fromTheNewest } from '../../../cluster/etcd/from-the-newest'
 import type { Connection } from '../../../cluster/etcd/model'
 import type { Log } from '../../../platform/logging/log'
 import { withCluster } from '../cluster-access'
-import { type Command, CommandFailure } from '../command'
+import { type CliCommand, CommandFailure } from '../command'
 import { beginsAgain, progressLines } from '../progress'
 import { reportLines, terminalLines } from './report'
 
 const nobody = { same: [], differ: [], silent: [] }
 
 /** `cli audit`: reads everything at one revision and checks every invariant. */
-export const auditCommand: Command = {
+export const auditCommand: CliCommand = {
   usage: '[--revision N | --terminals]',
   help: `Reads the whole keyspace at one revision and checks it independently of the code that wrote it. The checks cover seat
 ownership, leases, money, order and receipt numbers, the audit chain, purchases and the format of every value. Each

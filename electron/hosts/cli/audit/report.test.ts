@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Violation } from '../../../checks/audit/rule'
+import type { AuditViolation } from '../../../checks/audit/rule'
 import { reportLines } from './report'
 
 const result = {
@@ -25,7 +25,7 @@ it('says what was read, and that all is well', () => {
 })
 
 it('says rule by rule what is wrong, with its keys, and does not fill the screen with one rule', () => {
-  const violations: Violation[] = [
+  const violations: AuditViolation[] = [
     ...Array.from({ length: 22 }, (_, n) => ({
       rule: 'capacity' as const,
       keys: [`area:e:${n}`],

@@ -4,7 +4,7 @@ import type { ComparedTerminals } from '#shared/cluster/integrity-check-contract
 import { leftOpenText } from '#shared/languages/en/backups/left-open'
 import { integrityCheckText } from '#shared/languages/en/cluster/integrity-check'
 import type { AuditResult } from '../../../checks/audit/audit-keyspace'
-import type { Violation } from '../../../checks/audit/rule'
+import type { AuditViolation } from '../../../checks/audit/rule'
 import { sentences } from '../../../checks/audit/rules'
 import type { Invocation } from '../command'
 
@@ -22,7 +22,7 @@ export function reportLines(result: AuditResult): string[] {
   const open = [...leftOpenLines(result), ...(result.isHalfFilled ? ['', integrityCheckText.halfFilled] : [])]
   if (violations.length === 0)
     return [...read, open.length > 0 ? 'No violations were found.' : 'All checks passed.', ...open]
-  const byRule = new Map<string, Violation[]>()
+  const byRule = new Map<string, AuditViolation[]>()
   for (const violation of violations) {
     const found = byRule.get(violation.rule) ?? []
     byRule.set(violation.rule, found)
@@ -73,7 +73,7 @@ export function terminalLines(terminals: ComparedTerminals | undefined): string[
   return said.flatMap(([ids, what]) => (ids.length > 0 ? `The data on ${ids.join(', ')} ${what}.` : []))
 }
 
-function rulesLines(rule: string, found: readonly Violation[]): string[] {
+function rulesLines(rule: string, found: readonly AuditViolation[]): string[] {
   const shown = found.slice(0, shownPerRule).map(({ keys: [first, ...others], detail }) => {
     const also =
       others.length > 0 ? ` (see ${others.slice(0, 5).join(' ')}${others.length > 5 ? ' …' : ''})` : ''

@@ -4,9 +4,9 @@ import { keptIn, lastTillFolder, readAccess } from '../../../cluster/data-folder
 import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
 import { type NodeAgent, refused } from '../../../cluster/node-agent'
 import { keyspace } from '../../../data/keyspace'
-import { type Tills, topologyOf } from '../../../services/computers/topology'
+import { type ReplicaTills, topologyOf } from '../../../services/computers/topology'
 import { withCluster } from '../cluster-access'
-import { type Command, CommandFailure, type Invocation } from '../command'
+import { type CliCommand, CommandFailure, type Invocation } from '../command'
 import { commandActor, commandAuditLog, trailId } from '../trail'
 import { ownFolder } from './own-folder'
 import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-node-agent'
@@ -14,7 +14,7 @@ import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-no
 /** Enough to copy some gigabytes twice. */
 const changesWithinMs = 10 * 60_000
 
-export const computersCommand: Command = {
+export const computersCommand: CliCommand = {
   usage: '[--votes 1|3] [--sell-here]',
   help: `Lists the venue's computers, and shows whether sales are possible and how many computers can fail without stopping them.
 
@@ -87,9 +87,9 @@ async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocati
 }
 
 /** A venue with the alarm that keeps its nodes from saving, if there is one. */
-type Seen = Topology & { alarm: string | undefined }
+type TopologyWithAlarm = Topology & { alarm: string | undefined }
 
-async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): Promise<Seen> {
+async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): Promise<TopologyWithAlarm> {
   const { dataDir } = invocation.flags
   const saved = await readAccess(dataDir)
   const tills = nodeAgent?.state().house.stop
@@ -108,8 +108,8 @@ async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): P
   return { ...topology, canSell: topology.canSell && !tills?.alarm, alarm: tills?.alarm }
 }
 
-async function readTills(connection: Connection): Promise<Tills & Pick<Seen, 'alarm'>> {
-  const tills: Tills = { terminals: new Map(), presences: new Map() }
+async function readTills(connection: Connection): Promise<ReplicaTills & Pick<TopologyWithAlarm, 'alarm'>> {
+  const tills: ReplicaTills = { terminals: new Map(), presences: new Map() }
   for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
     for (const till of kvs.map(kv => keyspace.terminal.read(kv))) tills.terminals.set(till.terminalId, till)
   for await (const { kvs } of connection.pages(keyspace.presence.prefix()))
@@ -118,7 +118,7 @@ async function readTills(connection: Connection): Promise<Tills & Pick<Seen, 'al
   return { ...tills, alarm: raised?.alarm }
 }
 
-function linesOf({ computers, canSell, mayFail, stop, alarm }: Seen): string[] {
+function linesOf({ computers, canSell, mayFail, stop, alarm }: TopologyWithAlarm): string[] {
   // The others do not talk to such a computer, so it knows nothing of them.
   if (stop?.is === 'shut-out' || stop?.is === 'clone') return [stopSentence(stop)]
   const width = Math.max(0, ...computers.map(({ name }) => name.length))

@@ -4,11 +4,11 @@ import { startCommand } from '../../../platform/installation'
 import { callAt } from '../../../platform/processes/control'
 import { addressNear } from '../../../services/tills/invitations/own-addresses'
 import type { TillOrders } from '../../../terminal/till-orders'
-import { type Command, CommandFailure } from '../command'
+import { type CliCommand, CommandFailure } from '../command'
 import { commandActor } from '../trail'
 import { ownFolder } from './own-folder'
 
-export const inviteCommand: Command = {
+export const inviteCommand: CliCommand = {
   usage: '[--keeps-data] [--address IP]',
   help: `Prints an invitation code that lets one more computer join the venue within half an hour. The application must keep
 running with this data folder until the computer has joined.

@@ -1,11 +1,11 @@
 import { systemClock } from '../../../platform/clock'
 import { takeOver } from '../../../services/computers/take-over'
-import type { Command } from '../command'
+import type { CliCommand } from '../command'
 import { commandActor } from '../trail'
 import { ownFolder } from './own-folder'
 import { hasStarted, topologyWhen, withNodeAgent } from './with-node-agent'
 
-export const takeOverCommand: Command = {
+export const takeOverCommand: CliCommand = {
   usage: '',
   help: `Fails over to this computer, making it the primary, when too many others are broken or missing. Check them in person
 first: if one is still running and has only lost its network connection, seats will be sold twice. The command is refused

@@ -1,14 +1,14 @@
 import type { Faker } from '@faker-js/faker'
 import type { Area, Event, Price, TicketType } from '#shared/events/event'
 import { seatLabel } from '#shared/halls/place-label'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import type { Random } from '../../../services/demo/venue/random'
-import type { Settings } from './settings'
+import type { PopulateSettings } from './settings'
 import type { PopulatedVenue } from './venues'
 
 /** A ticket type and its places, in the order in which they are sold. */
-export interface Offer {
+export interface PopulatedOffer {
   ticketType: TicketType
   areaId: string
   areaName: string
@@ -22,7 +22,7 @@ export interface Offer {
 export interface EventOnSale {
   event: Event
   areas: Area[]
-  offers: Offer[]
+  offers: PopulatedOffer[]
   /** The event's weight when buyers choose among events. */
   popularity: number
 }
@@ -39,7 +39,7 @@ export function leftOf({ offers }: EventOnSale): number {
 
 /** Generates an event that starts on a quarter hour within 90 days after `sales.untilMs`. */
 export function drawEvent(
-  { settings, faker, random }: { settings: Settings; faker: Faker; random: Random },
+  { settings, faker, random }: { settings: PopulateSettings; faker: Faker; random: Random },
   venues: readonly PopulatedVenue[],
   sales: { fromMs: number; untilMs: number },
 ): EventOnSale {
@@ -69,7 +69,7 @@ export function drawEvent(
   return { event, ...sale, popularity: 0.05 + random.next() ** 3 }
 }
 
-export function* eventEntries({ event, areas, offers }: EventOnSale): Generator<Entry> {
+export function* eventEntries({ event, areas, offers }: EventOnSale): Generator<BulkEntry> {
   const { eventId } = event
   yield { key: keyspace.event.key(eventId), value: keyspace.event.encode(event) }
   for (const area of areas)
@@ -82,17 +82,17 @@ export function* eventEntries({ event, areas, offers }: EventOnSale): Generator<
 }
 
 /** An event's areas and the offers for them. */
-type Sale = Pick<EventOnSale, 'areas' | 'offers'>
+type SaleSetup = Pick<EventOnSale, 'areas' | 'offers'>
 
 /** Picks some ticket types and gives each its own area, whose places are sold in random order. */
-function standingInventory({ eventId }: Event, settings: Settings, random: Random): Sale {
+function standingInventory({ eventId }: Event, settings: PopulateSettings, random: Random): SaleSetup {
   const { ticketTypes, ticketsMin, ticketsMax } = settings
   const types = random.shuffled(ticketTypes).slice(0, 1 + random.below(ticketTypes.length))
   const areas = types.map((type): Area => {
     const capacity = ticketsMin + random.below(ticketsMax - ticketsMin + 1)
     return { kind: 'general-admission', eventId, areaId: type, name: capitalized(type), capacity }
   })
-  const offers = areas.map(({ areaId, name, capacity }, rank): Offer => {
+  const offers = areas.map(({ areaId, name, capacity }, rank): PopulatedOffer => {
     const first = random.below(capacity)
     const step = strideThrough(capacity, random)
     return {
@@ -115,13 +115,13 @@ function standingInventory({ eventId }: Event, settings: Settings, random: Rando
 function seatedInventory(
   { eventId }: Event,
   { venue, hall }: PopulatedVenue,
-  settings: Settings,
+  settings: PopulateSettings,
   random: Random,
-): Sale {
+): SaleSetup {
   const seats = hall.rows.flatMap(row => row.seats.map(seat => ({ row: row.label, ...seat })))
   const { sectionId: areaId, name: areaName } = hall
   const zones = [...new Set(seats.map(({ zone }) => zone))]
-  const offers = zones.map((zone, rank): Offer => {
+  const offers = zones.map((zone, rank): PopulatedOffer => {
     const ofZone = seats.filter(seat => seat.zone === zone)
     return {
       ticketType: ticketType(
@@ -155,7 +155,7 @@ function seatedInventory(
 
 function ticketType(
   what: Pick<TicketType, 'eventId' | 'type' | 'rank' | 'sells'>,
-  { priceMin, priceMax }: Settings,
+  { priceMin, priceMax }: PopulateSettings,
   random: Random,
 ): TicketType {
   const adultMinor = Math.round(100 * (priceMin + random.next() * (priceMax - priceMin)))

@@ -1,10 +1,10 @@
 import { v7 } from 'uuid'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import type { Random } from '../../../services/demo/venue/random'
 import { type EventOnSale, leftOf } from './events'
 import type { People } from './people'
-import type { Settings } from './settings'
+import type { PopulateSettings } from './settings'
 
 /**
  * Generates the favourites and notifications of the users in `range` for the events in `open`, after their sales. A
@@ -13,8 +13,8 @@ import type { Settings } from './settings'
 export function* followerEntries(
   open: readonly EventOnSale[],
   range: readonly [number, number],
-  { settings, people, random }: { settings: Settings; people: People; random: Random },
-): Generator<Entry> {
+  { settings, people, random }: { settings: PopulateSettings; people: People; random: Random },
+): Generator<BulkEntry> {
   const at = new Date(settings.to).toISOString()
   for (let index = range[0]; index < range[1]; index++) {
     if (random.next() < settings.favouriteProbability) {
@@ -31,9 +31,9 @@ function* notificationEntries(
   username: string,
   onSale: EventOnSale,
   at: string,
-  { triggerProbability }: Settings,
+  { triggerProbability }: PopulateSettings,
   random: Random,
-): Generator<Entry> {
+): Generator<BulkEntry> {
   const { eventId, name } = onSale.event
   const left = leftOf(onSale)
   // With nothing left, every limit is reached.

@@ -9,18 +9,18 @@ import { shelve, shelvedAfterMs } from '../../../services/cluster/shelving'
 import { hashPassword } from '../../../services/users/passwords'
 import type { Uses } from '../../../terminal/uses'
 import { withCluster } from '../cluster-access'
-import { type Command, CommandFailure, type Invocation, storeIsFull } from '../command'
+import { type CliCommand, CommandFailure, type Invocation, storeIsFull } from '../command'
 import { whyNot } from '../file-argument'
 import { showProgress } from '../progress'
 import { extendLists } from './lists'
 import { createPopulation } from './population'
-import { completeSettings, flagOf, type Settings, settingNames, settingsFromFlags } from './settings'
+import { completeSettings, flagOf, type PopulateSettings, settingNames, settingsFromFlags } from './settings'
 
 const marker = keyspace.config.populate
 const interrupted = 130
 
 /** `cli populate`: TickETCD's generator, for this keyspace. */
-export const populateCommand: Command = {
+export const populateCommand: CliCommand = {
   usage: '[--events N] [--users N] [--purchases N] [--seed N] [--config FILE] …',
   help: `Adds users, venues, events, ticket types, purchases, favourites and notifications to the cluster, all
 generated from a seed: the same settings produce the same keys. Existing data is not changed. If a run is stopped, for
@@ -136,11 +136,11 @@ function mixedUp(error: KeyTaken): CommandFailure {
 async function settingsOfRun(
   connection: Connection,
   said: Record<string, unknown>,
-): Promise<{ settings: Settings; batchesDone: number }> {
+): Promise<{ settings: PopulateSettings; batchesDone: number }> {
   const kv = await connection.get(marker.key())
   if (kv) {
     const { run, batchesDone } = marker.edit(kv)
-    const { to } = JSON.parse(run) as Settings
+    const { to } = JSON.parse(run) as PopulateSettings
     const settings = completeSettings(said, to)
     if (nameOf(settings) === run) return { settings, batchesDone }
   }
@@ -148,13 +148,13 @@ async function settingsOfRun(
 }
 
 /** Identifies a run by its settings. The password is included only as a hash. */
-function nameOf(settings: Settings): string {
+function nameOf(settings: PopulateSettings): string {
   const password = createHash('sha256').update(settings.password).digest('base64')
   return JSON.stringify({ ...settings, password })
 }
 
 /** The salt comes from the seed, so that a resumed run writes the same hash. */
-function sharedHash({ seed, password }: Settings): Promise<string> {
+function sharedHash({ seed, password }: PopulateSettings): Promise<string> {
   const salt = createHash('sha256').update(`populate ${seed}`).digest().subarray(0, 16)
   return hashPassword(password, salt)
 }

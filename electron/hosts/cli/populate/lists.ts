@@ -3,9 +3,9 @@ import { sendUntilAnswered } from '../../../cluster/etcd/bulk'
 import type { Connection } from '../../../cluster/etcd/model'
 import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
-import type { Setting } from '../../../data/keyspace/config'
+import type { SettingAggregate } from '../../../data/keyspace/config'
 import { priceTypes } from './events'
-import type { Settings } from './settings'
+import type { PopulateSettings } from './settings'
 import type { PopulatedVenue } from './venues'
 
 const { config } = keyspace
@@ -13,7 +13,7 @@ const { config } = keyspace
 /** Changes one setting, and retries if another writer got in between. Writes nothing if the value stays the same. */
 async function edit<S extends z.ZodType>(
   connection: Connection,
-  setting: Setting<S>,
+  setting: SettingAggregate<S>,
   change: (known: z.output<S> | undefined) => z.input<S>,
 ): Promise<void> {
   for (;;) {
@@ -33,7 +33,7 @@ async function edit<S extends z.ZodType>(
  */
 export async function extendLists(
   connection: Connection,
-  settings: Settings,
+  settings: PopulateSettings,
   venues: readonly PopulatedVenue[],
 ): Promise<void> {
   const union = <T>(known: readonly T[], more: readonly T[], idOf: (item: T) => string) => {

@@ -1,33 +1,33 @@
 import { hash } from 'node:crypto'
 import type { Faker } from '@faker-js/faker'
 import type { Role } from '#shared/users/roles'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace, releaseFormatVersion } from '../../../data/keyspace'
-import type { Settings } from './settings'
+import type { PopulateSettings } from './settings'
 
 /** How many first names, and how many last names, are combined into people's names. */
 const namePool = 500
 const tillCount = 4
 
-export interface Till {
+export interface PopulatedTill {
   terminalId: string
   seller: { username: string; name: string }
 }
 
 export interface People {
-  tills: readonly Till[]
+  tills: readonly PopulatedTill[]
   /** Computes the username of any user on demand; no names are stored. */
   username(index: number): string
   /** The tills and their cashiers. A till's folder distinguishes populations with different settings. */
-  staff(): Generator<Entry>
-  users(): Generator<Entry>
+  staff(): Generator<BulkEntry>
+  users(): Generator<BulkEntry>
 }
 
 /**
  * Creates a population's users, and a cashier for each till. All share one password hash, because hashing takes 30 ms a
  * person. Usernames end in the seed and a number, so that populations do not collide.
  */
-export function createPeople(settings: Settings, faker: Faker, passwordHash: string): People {
+export function createPeople(settings: PopulateSettings, faker: Faker, passwordHash: string): People {
   const { seed, users, adminProbability, from } = settings
   const named = (name: string) => ({ name, plain: plain(name) })
   const firstNames = Array.from({ length: namePool }, () => named(faker.person.firstName()))
@@ -48,12 +48,12 @@ export function createPeople(settings: Settings, faker: Faker, passwordHash: str
     return { username, name: `${firstName.name} ${lastName.name}`, role }
   }
 
-  const tills = Array.from({ length: tillCount }, (_, index): Till => {
+  const tills = Array.from({ length: tillCount }, (_, index): PopulatedTill => {
     const name = `${firstNames[index]?.name} ${lastNames[index]?.name}`
     return { terminalId: `P${seed}-${index + 1}`, seller: { username: `till.${seed}-${index + 1}`, name } }
   })
 
-  const userEntry = (user: { username: string; name: string; role: Role }): Entry => ({
+  const userEntry = (user: { username: string; name: string; role: Role }): BulkEntry => ({
     key: keyspace.user.key(user.username),
     value: keyspace.user.encode({
       ...user,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import type { Area } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import {
   type AuditRecord,
   keyspace,
@@ -16,12 +16,12 @@ import { createPopulation } from './population'
 import { completeSettings } from './settings'
 
 const hash = `$argon2id$v=19$m=19456,t=2,p=1$${'A'.repeat(22)}$${'B'.repeat(43)}`
-const drawn = (said: Record<string, unknown>): Entry[] => [
+const drawn = (said: Record<string, unknown>): BulkEntry[] => [
   ...createPopulation(completeSettings(said, '2026-11-20'), hash).entries(),
 ]
-const digestOf = (entries: readonly Entry[]) =>
+const digestOf = (entries: readonly BulkEntry[]) =>
   createHash('sha256').update(JSON.stringify(entries)).digest('hex')
-const valuesOf = <T>(entries: readonly Entry[], prefix: string) =>
+const valuesOf = <T>(entries: readonly BulkEntry[], prefix: string) =>
   entries.filter(({ key }) => key.startsWith(prefix)).map(({ value }) => JSON.parse(value) as T)
 
 // More events than are on sale at once, some with numbered seats.

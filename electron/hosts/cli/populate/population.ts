@@ -1,12 +1,12 @@
 import { faker } from '@faker-js/faker/locale/en'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { type Random, seededRandom } from '../../../services/demo/venue/random'
 import { openBooks, saleEntries } from '../../../services/orders/past-sales'
 import { drawEvent, type EventOnSale, eventEntries } from './events'
 import { followerEntries } from './followers'
 import { createPeople } from './people'
 import { chooseEvent, drawPurchase } from './purchases'
-import type { Settings } from './settings'
+import type { PopulateSettings } from './settings'
 import { createVenues, type PopulatedVenue, venueEntries } from './venues'
 
 /** How many events are on sale at the same time. Only these are kept in memory. */
@@ -21,7 +21,7 @@ export interface Population {
   /** Purchases that found everything sold out. */
   readonly turnedAway: number
   /** Yields each key once. The same settings and hash give the same entries in the same order. Call it only once. */
-  entries(): Generator<Entry>
+  entries(): Generator<BulkEntry>
 }
 
 /**
@@ -29,7 +29,7 @@ export interface Population {
  * group's events, their purchases during the group's share of the time from `from` to `to`, and their followers. Orders
  * are therefore numbered chronologically. The tills' ledgers come last.
  */
-export function createPopulation(settings: Settings, passwordHash: string): Population {
+export function createPopulation(settings: PopulateSettings, passwordHash: string): Population {
   const { seed, users, events, purchases } = settings
   // The whole process shares one faker, so always draw from it directly after seeding it.
   faker.seed(seed)
@@ -49,7 +49,7 @@ export function createPopulation(settings: Settings, passwordHash: string): Popu
     })
   }
 
-  function* purchaseEntries(open: readonly EventOnSale[], share: Share, random: Random): Generator<Entry> {
+  function* purchaseEntries(open: readonly EventOnSale[], share: Share, random: Random): Generator<BulkEntry> {
     const { fromMs, untilMs } = share.span(Date.parse(settings.from), Date.parse(settings.to))
     const [first, last] = share.range(purchases)
     for (let index = first; index < last; index++) {

@@ -2,8 +2,8 @@ import { v7 } from 'uuid'
 import type { TicketLine } from '#shared/orders/order'
 import type { Random } from '../../../services/demo/venue/random'
 import type { PastSale } from '../../../services/orders/past-sales'
-import { type EventOnSale, leftOf, type Offer } from './events'
-import type { Till } from './people'
+import { type EventOnSale, leftOf, type PopulatedOffer } from './events'
+import type { PopulatedTill } from './people'
 
 /** The most tickets of one type in a purchase, and how often a second type is bought with the first. */
 const ticketsAtOnce = 6
@@ -13,7 +13,7 @@ const cashShare = 0.4
 /** Generates a purchase from the remaining tickets of `onSale`, and counts its tickets as sold. */
 export function drawPurchase(
   onSale: EventOnSale,
-  who: { till: Till; buyer: string | undefined; atMs: number },
+  who: { till: PopulatedTill; buyer: string | undefined; atMs: number },
   random: Random,
 ): PastSale {
   const { event } = onSale
@@ -44,7 +44,7 @@ export function chooseEvent(events: readonly EventOnSale[], random: Random): Eve
   return open.length > 0 ? random.weighted(open, ({ popularity }) => popularity) : undefined
 }
 
-function drawLines({ event }: EventOnSale, offer: Offer, random: Random): TicketLine[] {
+function drawLines({ event }: EventOnSale, offer: PopulatedOffer, random: Random): TicketLine[] {
   const { ticketType, areaId, areaName } = offer
   const { eventId, name: eventName, start: eventStart } = event
   const quantity = Math.min(1 + random.below(ticketsAtOnce), offer.capacity - offer.sold)

@@ -54,7 +54,7 @@ const fields = {
 const given = z.strictObject(fields)
 
 /** What a population is made of. Prices are in whole units of the currency, dates are days in UTC. */
-export type Settings = Omit<z.output<typeof given>, 'from' | 'to'> & { from: string; to: string }
+export type PopulateSettings = Omit<z.output<typeof given>, 'from' | 'to'> & { from: string; to: string }
 export type SettingName = keyof typeof fields
 export const settingNames = Object.keys(fields) as SettingName[]
 
@@ -87,7 +87,7 @@ export function settingsFromFlags(
  * The settings with every default in place. `to` falls back to `today` (a day), `from` to 90 days before.
  * @throws CommandFailure that names the setting and what is wrong with it.
  */
-export function completeSettings(said: Record<string, unknown>, today: string): Settings {
+export function completeSettings(said: Record<string, unknown>, today: string): PopulateSettings {
   const parsed = given.safeParse(said)
   if (!parsed.success) throw new CommandFailure(problemOf(parsed.error, said), 2)
   const { to = today, from = daysBefore(to, 90), ...rest } = parsed.data

@@ -1,8 +1,8 @@
 import type { Faker } from '@faker-js/faker'
 import type { Section, Venue } from '#shared/halls/venue'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
-import type { Settings } from './settings'
+import type { PopulateSettings } from './settings'
 
 /** The hall of every populated venue: straight rows, a price zone for each ticket type from the front to the back. */
 const rowLetters = 'ABCDEFGHJKLMNPQR'
@@ -18,7 +18,7 @@ export interface PopulatedVenue {
 }
 
 /** One venue for each location. */
-export function createVenues(settings: Settings, faker: Faker): PopulatedVenue[] {
+export function createVenues(settings: PopulateSettings, faker: Faker): PopulatedVenue[] {
   const { seed, timeZone, ticketTypes } = settings
   const locations =
     settings.locations ?? faker.helpers.uniqueArray(() => faker.location.city(), defaultLocations)
@@ -48,7 +48,7 @@ export function createVenues(settings: Settings, faker: Faker): PopulatedVenue[]
   })
 }
 
-export function* venueEntries(venues: readonly PopulatedVenue[]): Generator<Entry> {
+export function* venueEntries(venues: readonly PopulatedVenue[]): Generator<BulkEntry> {
   for (const { venue, hall } of venues) {
     yield { key: keyspace.venue.key(venue.venueId), value: keyspace.venue.encode(venue) }
     yield { key: keyspace.section.key(hall.venueId, hall.sectionId), value: keyspace.section.encode(hall) }

@@ -10,7 +10,7 @@ import { obtainEtcd } from '../../../cluster/etcd/local'
 import { defaultNamespace } from '../../../data/keyspace'
 import { noLog as log } from '../../../platform/logging'
 import type { Io } from '../command'
-import type { Till } from './till'
+import type { SelfTestTill } from './till'
 import { admin, priceMinor, reportedOrders, sellTicket, setUpVenue } from './venue'
 
 /** Each step builds on those before it. It resolves with what it has seen, or throws an error that says what is wrong. */
@@ -20,7 +20,7 @@ const askAgainMs = 100
 /** How far the reporting copy may be behind the cluster, on a busy computer. */
 const reportLagMs = 30_000
 
-export function stepsAt(till: Till, io: Io, signal: AbortSignal): Steps {
+export function stepsAt(till: SelfTestTill, io: Io, signal: AbortSignal): Steps {
   let page: TerminalClient
   let backup: { folder: string; name: string }
   const sold: { orderId: string; number: string }[] = []

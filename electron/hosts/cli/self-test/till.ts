@@ -5,7 +5,7 @@ import type { Flags } from '../../launch/flags'
 import { type Launch, launch } from '../../launch/launch'
 
 /** A till without a window, which is called as its pages call it. */
-export interface Till {
+export interface SelfTestTill {
   readonly dataDir: string
   /** Resolves when the till can sell. */
   start(): Promise<{ page: TerminalClient; endpoints: readonly string[] }>
@@ -14,7 +14,7 @@ export interface Till {
 }
 
 /** @param signal once it has aborted, the till does not start any more */
-export function tillIn(dataDir: string, signal: AbortSignal): Till {
+export function tillIn(dataDir: string, signal: AbortSignal): SelfTestTill {
   // These are not parsed from a command line, because the environment could then name a real cluster.
   const flags: Flags = {
     dataDir,

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path'
 import { kinds as listKinds } from '#shared/imports/entries'
 import { isFull } from '../../../cluster/etcd/model'
-import { type Command, CommandFailure, type Invocation, storeIsFull } from '../command'
+import { type CliCommand, CommandFailure, type Invocation, storeIsFull } from '../command'
 import { fileOf } from '../file-argument'
-import type { Kind, Outcome } from './kind'
+import type { TransferKind, TransferOutcome } from './kind'
 import { exportList } from './lists/export-list'
 import { importList } from './lists/import-list'
 import { plainReport } from './lists/report'
@@ -13,7 +13,7 @@ import { kindOfFile } from './recognise'
 import { exportShop } from './ticketcd/export-shop'
 import { importShop } from './ticketcd/import-shop'
 
-const kinds: Record<string, Kind> = {
+const kinds: Record<string, TransferKind> = {
   ...Object.fromEntries(
     listKinds.map(kind => [kind, { import: importList(kind), export: exportList(kind) }]),
   ),
@@ -23,15 +23,15 @@ const kinds: Record<string, Kind> = {
 
 const all = Object.values(kinds)
 const names = Object.keys(kinds).join('|')
-const exports: Record<string, Kind['export']> = {
+const exports: Record<string, TransferKind['export']> = {
   ...Object.fromEntries(Object.entries(kinds).map(([name, kind]) => [name, kind.export])),
   everything: exportList('everything'),
 }
 const exportUsage = (name: string) => `${name} ${exports[name]?.takesId ? 'ID ' : ''}FILE`
-const helpOf = (parts: readonly Pick<Command, 'help'>[]) =>
+const helpOf = (parts: readonly Pick<CliCommand, 'help'>[]) =>
   [...new Set(parts.map(({ help }) => help))].join('\n\n')
 
-export const importCommand: Command = {
+export const importCommand: CliCommand = {
   usage: `FILE [--as KIND] [--trial]`,
   help: `Imports FILE. Its kind and format are detected from its contents.
 
@@ -69,7 +69,7 @@ ${helpOf(all.map(kind => kind.import))}`,
   },
 }
 
-export const exportCommand: Command = {
+export const exportCommand: CliCommand = {
   usage: 'KIND FILE | plan ID FILE',
   help: helpOf(Object.values(exports)),
   options: {},
@@ -98,7 +98,7 @@ function kindOf<T>(known: Record<string, T>, name: string, usage: string): T {
   return kind
 }
 
-function told(kind: string, { lines, result }: Outcome, { flags, io }: Invocation): number {
+function told(kind: string, { lines, result }: TransferOutcome, { flags, io }: Invocation): number {
   for (const line of lines) (flags.json ? io.err : io.out)(line)
   if (flags.json) io.out(JSON.stringify({ kind, ...result }))
   return result.ok ? 0 : 1

@@ -6,16 +6,16 @@ import { createReplica, venueOf } from '../../../data/replica'
 import { systemClock } from '../../../platform/clock'
 import { withinFormatVersion } from '../../../terminal/format-version'
 import type { Uses } from '../../../terminal/uses'
-import { type Access, withCluster } from '../cluster-access'
+import { type ClusterAccessOptions, withCluster } from '../cluster-access'
 import { CommandFailure } from '../command'
 import { commandAuditLog, trailId } from '../trail'
 
-type Parts = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
+type TransferDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
 export const notSetUp = 'The venue has not been set up yet. Start the application and enter the venue’s name.'
 
 /** Runs `work` with what a till's services start from. @throws CommandFailure in place of a refusal */
-export function withReplica<T>(access: Access, work: (parts: Parts) => Promise<T>): Promise<T> {
+export function withReplica<T>(access: ClusterAccessOptions, work: (parts: TransferDependencies) => Promise<T>): Promise<T> {
   return withCluster(access, async (connection, log) => {
     // A replica would wait for ever for a cluster that does not answer.
     await connection.get('venue:')

@@ -2,10 +2,10 @@ import type { PrinterInfo } from 'electron'
 import type { SystemPrinters } from '../../../application/startup'
 import { platform } from '../../../platform/os'
 import { problemOf, submit } from '../../../platform/os/cups'
-import type { Queue } from '../../../platform/os/model'
+import type { PrintQueue } from '../../../platform/os/model'
 
 /** A printer of Electron's list. Its options are those of CUPS; on Windows they say nothing of its state. */
-export const listed = ({ name, displayName, description, options }: PrinterInfo): Queue => ({
+export const listed = ({ name, displayName, description, options }: PrinterInfo): PrintQueue => ({
   name,
   // On Linux, the name that people gave the printer is its description.
   label: (platform.name === 'linux' && description) || displayName || name,

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
-import type { Checks } from '../model'
+import type { OsChecks } from '../model'
 import { askTool } from '../run-tool'
 
-export const checks: Checks = {
+export const checks: OsChecks = {
   async isClockSynchronised() {
     const answer = await askTool('timedatectl', 'show', '--property=NTPSynchronized', '--value')
     return answer === 'yes' || answer === 'no' ? answer === 'yes' : 'unknown'

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import type { Drive, Drives } from '../model'
+import type { Drive, OsDrives } from '../model'
 
-export const drives: Drives = { removable: async () => drivesIn('/') }
+export const drives: OsDrives = { removable: async () => drivesIn('/') }
 
 /** Reads only what the kernel keeps in memory, so no disk can make it wait. @param root has `proc`, `sys` and `dev` */
 export function drivesIn(root: string): Drive[] | 'unknown' {

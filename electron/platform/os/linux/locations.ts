@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import type { Locations, User } from '../model'
+import type { Locations, OsUser } from '../model'
 
 const { join, isAbsolute } = posix
 
@@ -13,12 +13,12 @@ const browserCommands = [
 ]
 
 /** By the XDG base directory specification, a relative path is invalid and must be ignored. */
-function xdg({ environment, home }: User, variable: string, fallback: string): string {
+function xdg({ environment, home }: OsUser, variable: string, fallback: string): string {
   const path = environment[variable]
   return path !== undefined && isAbsolute(path) ? path : join(home(), fallback)
 }
 
-const dataHome = (user: User) => xdg(user, 'XDG_DATA_HOME', '.local/share')
+const dataHome = (user: OsUser) => xdg(user, 'XDG_DATA_HOME', '.local/share')
 
 export const locations: Locations = {
   dataFolder: (application, user) => join(dataHome(user), application),

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import type { Session } from '../model'
+import type { DesktopSession } from '../model'
 import { keepAwakeWith } from '../posix'
 import { startTool } from '../run-tool'
 import { onStopSignal } from '../signals'
 
-export const session: Session = {
+export const session: DesktopSession = {
   hasDisplay: () => Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY),
   open: (target, failsWithinMs) => startTool('xdg-open', [target], failsWithinMs),
   async showError(title, text) {

@@ -1,7 +1,7 @@
-import type { Checks } from '../model'
+import type { OsChecks } from '../model'
 import { askTool } from '../run-tool'
 
-export const checks: Checks = {
+export const checks: OsChecks = {
   // Only an administrator may read this setting.
   isClockSynchronised: async () => 'unknown',
 

@@ -1,7 +1,7 @@
-import type { Drive, Drives } from '../model'
+import type { Drive, OsDrives } from '../model'
 import { askTool } from '../run-tool'
 
-export const drives: Drives = {
+export const drives: OsDrives = {
   // Unlike a look into /Volumes, the mount table does not wait for a network share that has gone.
   async removable() {
     const table = await askTool('/sbin/mount')

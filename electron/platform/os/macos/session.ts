@@ -1,4 +1,4 @@
-import type { Session } from '../model'
+import type { DesktopSession } from '../model'
 import { keepAwakeWith } from '../posix'
 import { runTool, startTool } from '../run-tool'
 import { onStopSignal } from '../signals'
@@ -9,7 +9,7 @@ const alert = [
   'end run',
 ]
 
-export const session: Session = {
+export const session: DesktopSession = {
   hasDisplay: () => true,
   open: (target, failsWithinMs) => startTool('open', [target], failsWithinMs),
   async showError(title, text) {

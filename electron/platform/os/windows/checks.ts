@@ -1,11 +1,11 @@
-import type { Checks } from '../model'
+import type { OsChecks } from '../model'
 import { serviceNumber, serviceText, serviceTexts } from './registry'
 
 const disabled = 4
 const policy = 'SharedAccess\\Parameters\\FirewallPolicy'
 const profiles = ['DomainProfile', 'StandardProfile', 'PublicProfile']
 
-export const checks: Checks = {
+export const checks: OsChecks = {
   async isClockSynchronised() {
     const source = serviceText('W32Time\\Parameters', 'Type')
     if (source === undefined) return 'unknown'

@@ -1,4 +1,4 @@
-import type { Drive, Drives } from '../model'
+import type { Drive, OsDrives } from '../model'
 import { native } from './native'
 
 const kernel = (declaration: string) => native('kernel32', declaration)
@@ -26,7 +26,7 @@ const [shareReadAndWrite, openExisting, invalidHandle] = [0x3, 3, -1]
 const queryStorageProperty = 0x2d_1400
 const usbBus = 7
 
-export const drives: Drives = {
+export const drives: OsDrives = {
   async removable() {
     // Otherwise Windows asks for a disk in every empty card reader.
     setErrorMode(getErrorMode() | noErrorDialogs)

@@ -1,5 +1,5 @@
 import { win32 } from 'node:path'
-import type { Locations, User } from '../model'
+import type { Locations, OsUser } from '../model'
 
 const { join } = win32
 
@@ -10,10 +10,10 @@ const browsers = [
 ]
 
 const systemRoot = process.env.SystemRoot ?? 'C:\\Windows'
-const localData = ({ environment, home }: User) => environment.LOCALAPPDATA ?? join(home(), 'AppData\\Local')
-const roamingData = ({ environment, home }: User) => environment.APPDATA ?? join(home(), 'AppData\\Roaming')
+const localData = ({ environment, home }: OsUser) => environment.LOCALAPPDATA ?? join(home(), 'AppData\\Local')
+const roamingData = ({ environment, home }: OsUser) => environment.APPDATA ?? join(home(), 'AppData\\Roaming')
 
-export const startMenu = (user: User) => join(roamingData(user), 'Microsoft\\Windows\\Start Menu\\Programs')
+export const startMenu = (user: OsUser) => join(roamingData(user), 'Microsoft\\Windows\\Start Menu\\Programs')
 
 export const locations: Locations = {
   dataFolder: (application, user) => join(roamingData(user), application),

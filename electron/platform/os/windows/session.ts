@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { childCommand } from '../../processes/child-command'
-import type { Session } from '../model'
+import type { DesktopSession } from '../model'
 import { startTool } from '../run-tool'
 import { onStopSignal } from '../signals'
 import { native } from './native'
@@ -18,7 +18,7 @@ const [continuous, systemRequired] = [0x8000_0000, 0x1]
 const wakeLocks = new Set<object>()
 const applyWakeLocks = () => setExecutionState(continuous + (wakeLocks.size > 0 ? systemRequired : 0))
 
-export const session: Session = {
+export const session: DesktopSession = {
   hasDisplay: () => true,
   open: (target, failsWithinMs) =>
     startTool('rundll32', ['url.dll,FileProtocolHandler', target], failsWithinMs),

@@ -1,6 +1,6 @@
 /** Windows' print queues. Any call may wait for a driver or another computer, so none runs on the main thread. */
 
-import type { JobState, Printers, Queue, QueueProblem, Unknown } from '../model'
+import type { JobState, Printers, PrintQueue, QueueProblem, Unknown } from '../model'
 import { koffi, native } from './native'
 
 const winspool = (declaration: string) => native('winspool.drv', `uint32 __stdcall ${declaration}`).async
@@ -77,7 +77,7 @@ async function read(fill: (buffer: Buffer, size: number, needed: [number]) => Pr
 }
 
 /** @returns undefined if the spooler does not say */
-async function readQueue(printer: number): Promise<Pick<Queue, 'problem'> | undefined> {
+async function readQueue(printer: number): Promise<Pick<PrintQueue, 'problem'> | undefined> {
   const info = await read((...buffer) => getPrinter(printer, 2, ...buffer))
   if (!info) return undefined
   // Level 6 holds only the status. Wine reports it nowhere else.
@@ -87,7 +87,7 @@ async function readQueue(printer: number): Promise<Pick<Queue, 'problem'> | unde
   return { problem: meaningOf(status, queueProblems) ?? (isOffline ? 'off' : undefined) }
 }
 
-async function queues(): Promise<Queue[] | Unknown> {
+async function queues(): Promise<PrintQueue[] | Unknown> {
   const count: [number] = [0]
   const list = await inTurn(() =>
     read((...buffer) => enumPrinters(localAndConnected, null, 4, ...buffer, count)),

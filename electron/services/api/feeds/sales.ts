@@ -1,4 +1,4 @@
-import type { Asked } from '#shared/api/http/index'
+import type { ApiInput } from '#shared/api/http/index'
 import { dayNumber, dayText } from '#shared/base/business-day'
 import { csvFile, csvLines, csvText } from '#shared/base/csv'
 import { localAt } from '#shared/base/local-time'
@@ -10,7 +10,7 @@ import { columnsOf, type ReportName } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Warehouse } from '../../../data/warehouse'
 
-type Copy = Pick<Warehouse, 'read' | 'state' | 'changed'>
+type SalesFeedWarehouse = Pick<Warehouse, 'read' | 'state' | 'changed'>
 
 /** How long a call waits for the reporting copy, which is opened at its first use. */
 const patienceMs = 30_000
@@ -19,9 +19,9 @@ const ticketsAtOnce = 5_000
 
 /** A report of the sales up to `revision` as CSV, with the rows of every currency. */
 export async function salesFeed(
-  warehouse: Copy,
+  warehouse: SalesFeedWarehouse,
   { revision, timeZone }: { revision: number; timeZone: string },
-  { by, decimals, from = '1970-01-01', until = '2999-12-31', eventId }: Asked<'getSales'>,
+  { by, decimals, from = '1970-01-01', until = '2999-12-31', eventId }: ApiInput<'getSales'>,
 ): Promise<string> {
   await reached(warehouse, revision)
   const name = `by-${by}` as const
@@ -41,7 +41,7 @@ export async function salesFeed(
 const rowsOf = (page: ReportPage | undefined) => page?.reports[0]?.rows ?? []
 
 /** @throws Refusal `REPORTS_NOT_READY` */
-async function reached(warehouse: Copy, revision: number): Promise<void> {
+async function reached(warehouse: SalesFeedWarehouse, revision: number): Promise<void> {
   const signal = AbortSignal.timeout(patienceMs)
   for (
     let copy = warehouse.state();
@@ -53,10 +53,10 @@ async function reached(warehouse: Copy, revision: number): Promise<void> {
   }
 }
 
-type Period = Pick<ReportFilter, 'from' | 'until'>
+type SalesFeedPeriod = Pick<ReportFilter, 'from' | 'until'>
 
 /** Cuts a period into shorter ones that leave out no day. @param days its rows of the report `by-day` */
-export function periodsOf({ from, until }: Period, days: readonly ReportValue[][]): Period[] {
+export function periodsOf({ from, until }: SalesFeedPeriod, days: readonly ReportValue[][]): SalesFeedPeriod[] {
   const starts = [from]
   let tickets = 0
   for (const [day, ofDay] of days) {

@@ -2,17 +2,17 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ServerState } from '#shared/api/server-contract'
 import type { ServerSettings } from '#shared/api/venue-server'
 import type { Service } from '#shared/contract/service'
-import { type Told, toldState } from '../../../data/replica'
+import { type ObservableState, toldState } from '../../../data/replica'
 import { readTypedPath } from '../../../platform/os/typed-path'
 import { editTill } from '../../../terminal/till-record'
 import type { TerminalParts } from '../../../terminal/uses'
-import type { Listener } from './listen'
+import type { ApiListener } from './listen'
 import type { Site } from './site'
 
 export type { Site } from './site'
 
 /** This till's HTTP listener for programs and for the audience. It is off until an admin turns it on. */
-export interface VenueServer extends Told<ServerState>, Service<'venueServer', 'set'> {
+export interface VenueServer extends ObservableState<ServerState>, Service<'venueServer', 'set'> {
   close(): Promise<void>
 }
 
@@ -26,7 +26,7 @@ const againMs = 10_000
 export function keepVenueServer(options: TerminalParts & { openSites: OpenSites }): VenueServer {
   const { terminalId, replica, clock, log, openSites } = options
   const { set: setState, ...told } = toldState<ServerState>({ addresses: [] })
-  let listener: Listener | undefined
+  let listener: ApiListener | undefined
   let turn = Promise.resolve()
   let isClosed = false
   let stopWaiting = () => {}

@@ -9,7 +9,7 @@ import { readFile } from '../../../platform/os/file-system'
 import { ownAddresses } from '../../tills'
 import { pathOf, type Site } from './site'
 
-export interface Listener {
+export interface ApiListener {
   addresses: string[]
   /** Ends every connection at once, and then the sites. */
   close(): Promise<void>
@@ -24,7 +24,7 @@ export async function listen(
   { reach, port, tls }: ServerSettings,
   openSites: () => Promise<Site[]>,
   log: Log,
-): Promise<Listener | { problem: ServerProblem; cause: unknown }> {
+): Promise<ApiListener | { problem: ServerProblem; cause: unknown }> {
   let server: Server
   try {
     server = tls ? await secureServer(tls) : createServer()

@@ -4,7 +4,7 @@ import { keyspace, kindAndParts, type RestoreEpoch } from '../../../data/keyspac
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
 import {
-  type Change,
+  type JournalledChange,
   fingerprint,
   holdsOrder,
   idOf,
@@ -12,7 +12,7 @@ import {
   ordersOf,
   originalsOf,
   valuesOf,
-  type Write,
+  type JournalledWrite,
 } from './change'
 
 const { user, email, audit, outbox } = keyspace
@@ -23,34 +23,34 @@ export interface Forgotten extends Erased {
    * What is left under each erased username. A chosen username keeps no record, and somebody else may take it, so it is
    * forgotten only up to the changes in `until`.
    */
-  left: Map<string, { record?: string | undefined; until?: End[] }>
+  left: Map<string, { record?: string | undefined; until?: JournalEnd[] }>
 }
 
 /** Where a change stands in its own history, and where it was first made. */
-type End = Pick<Change, 'eraId' | 'past' | 'revision'> & { origin: string }
+type JournalEnd = Pick<JournalledChange, 'eraId' | 'past' | 'revision'> & { origin: string }
 
-const originOf = (change: Change): string => originalsOf(change).sort()[0] ?? idOf(change)
+const originOf = (change: JournalledChange): string => originalsOf(change).sort()[0] ?? idOf(change)
 
-function endAt(change: Change): End {
+function endAt(change: JournalledChange): JournalEnd {
   const { eraId, past, revision } = change
   return { eraId, past, revision, origin: originOf(change) }
 }
 
 /** Ids alone do not tell: the replay of an erasure is newer than all that followed the erasure itself. */
-const isUpTo = (change: Change, end: End): boolean =>
+const isUpTo = (change: JournalledChange, end: JournalEnd): boolean =>
   originOf(change) <= end.origin || (isPartOf(end, change) && idOf(change) <= idOf(end))
 
 export async function forgottenIn(
   parts: Uses<'connection' | 'clock'>,
   restoreEpoch: RestoreEpoch,
-  changes: AsyncIterable<Change> | Iterable<Change>,
+  changes: AsyncIterable<JournalledChange> | Iterable<JournalledChange>,
 ): Promise<Forgotten> {
   const among = { usernames: new Set<string>(), orderIds: new Set<string>() }
   const left: Forgotten['left'] = new Map()
   const nameless = new Set<string>()
   /** Customers that the cluster has had, each with their last change. One whom it lacks now was erased. */
-  const had = new Map<string, End>()
-  const forgetUpTo = (username: string, end: End) =>
+  const had = new Map<string, JournalEnd>()
+  const forgetUpTo = (username: string, end: JournalEnd) =>
     left.set(username, { until: [...(left.get(username)?.until ?? []), end] })
   for await (const change of changes) {
     for (const one of ordersOf(change)) {
@@ -92,7 +92,7 @@ function ownerOf(key: string): string | undefined {
 export const someAddress = email.prefix()
 
 /** A change without the data of erased people. It can still be replayed, onto a backup from any time. */
-export function withoutForgotten<Line extends Change>(change: Line, forgotten: Forgotten): Line {
+export function withoutForgotten<Line extends JournalledChange>(change: Line, forgotten: Forgotten): Line {
   const leftOf = (username = '') => {
     const left = forgotten.left.get(username)
     return left && (left.until === undefined || left.until.some(end => isUpTo(change, end)))
@@ -100,7 +100,7 @@ export function withoutForgotten<Line extends Change>(change: Line, forgotten: F
       : undefined
   }
   const isOfErased = change.writes.some(({ key }) => leftOf(user.parts(key)?.[0]))
-  const writes = change.writes.flatMap((write): Write[] => {
+  const writes = change.writes.flatMap((write): JournalledWrite[] => {
     const { key, value, was } = write
     if (value && holdsOrder(key)) return [{ ...write, value: orderWithout(value, forgotten) }]
     if (key.startsWith(someAddress)) {
@@ -120,7 +120,7 @@ export function withoutForgotten<Line extends Change>(change: Line, forgotten: F
     return [left || forgotten.orderIds.has(owner) ? { key, erases: true } : write]
   })
   // A replay has a freed address twice: as etcd told it, and as its stamp did.
-  const isRepeated = ({ key, was }: Write, at: number) =>
+  const isRepeated = ({ key, was }: JournalledWrite, at: number) =>
     key === someAddress && writes.findIndex(other => other.key === key && other.was === was) < at
   return { ...change, writes: writes.filter((write, at) => !isRepeated(write, at)) }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { linesOf, openJournalFile } from '../../../platform/files/journal-file'
 import { quietLog } from '../../../tools/testing/log'
-import { type Change, inReplayOrder } from './change'
+import { type JournalledChange, inReplayOrder } from './change'
 import { openChangeJournal } from './journal'
 
 function newFolder(): string {
@@ -13,7 +13,7 @@ function newFolder(): string {
   return folder
 }
 
-const change = (revision: number, more: Partial<Change> = {}): Change => ({
+const change = (revision: number, more: Partial<JournalledChange> = {}): JournalledChange => ({
   houseId: 'a',
   eraId: 'a',
   past: {},
@@ -23,7 +23,7 @@ const change = (revision: number, more: Partial<Change> = {}): Change => ({
   ...more,
 })
 
-async function revisionsIn(lines: AsyncIterable<Change>): Promise<number[]> {
+async function revisionsIn(lines: AsyncIterable<JournalledChange>): Promise<number[]> {
   const all: number[] = []
   for await (const { revision } of lines) all.push(revision)
   return all
@@ -66,7 +66,7 @@ it('reads on past a file that it cannot read', async () => {
 
 it('loses no line that is appended while a journal is rewritten', async () => {
   const path = join(newFolder(), 'journal.ndjson')
-  const file = await openJournalFile<Change>(path)
+  const file = await openJournalFile<JournalledChange>(path)
   let count = 0
   while (count < 2_000) file.append(change(count++, { houseId: 'Éirinn' }))
   let isDone = false
@@ -81,8 +81,8 @@ it('loses no line that is appended while a journal is rewritten', async () => {
   }
   await rewritten
   await file.close()
-  const lines: Change[] = []
-  for await (const line of linesOf<Change>(path)) lines.push(line)
+  const lines: JournalledChange[] = []
+  for await (const line of linesOf<JournalledChange>(path)) lines.push(line)
   expect(lines).toEqual(Array.from({ length: count }, (_, n) => change(n)))
 })
 

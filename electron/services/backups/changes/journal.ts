@@ -8,20 +8,20 @@ import { type JournalFile, linesOf, openJournalFile } from '../../../platform/fi
 import { rewriteLines } from '../../../platform/files/rewrite-lines'
 import type { Log } from '../../../platform/logging/log'
 import { mkdir, rm } from '../../../platform/os/file-system'
-import { type Change, idOf } from './change'
+import { type JournalledChange, idOf } from './change'
 
 /** `watched`: the till's watch had brought all revisions up to this one. */
-export type Line = Change & { watched?: number | undefined }
+export type ChangeJournalLine = JournalledChange & { watched?: number | undefined }
 
 /** The venue's changes on this computer's disk. Each process and day has its own file. */
 export interface ChangeJournal {
   /** Nobody waits for the disk. What a full disk refuses stays in memory, and is written with the next line. */
-  note(line: Line): void
+  note(line: ChangeJournalLine): void
   /** Everything that was noted here, also by commands. A change may come twice. */
-  lines(): AsyncGenerator<Line>
+  lines(): AsyncGenerator<ChangeJournalLine>
   /** The lines of the till's newest file that has any. */
-  lastLines(): AsyncGenerator<Line>
-  rewrite(edit: (line: Line) => Line): Promise<void>
+  lastLines(): AsyncGenerator<ChangeJournalLine>
+  rewrite(edit: (line: ChangeJournalLine) => ChangeJournalLine): Promise<void>
   /** Deletes the files of the days before this time. */
   dropBefore(at: string): Promise<void>
   close(): Promise<void>
@@ -37,8 +37,8 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const upkeep = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const noted = new Set<string>()
-  const unwritten: Line[] = []
-  let open: { day: string; file: JournalFile<Line> } | undefined
+  const unwritten: ChangeJournalLine[] = []
+  let open: { day: string; file: JournalFile<ChangeJournalLine> } | undefined
   let isFailing = false
   let isClosed = false
 
@@ -54,9 +54,9 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
       'could not use a change journal file',
     )
 
-  async function* linesIn(name: string): AsyncGenerator<Line> {
+  async function* linesIn(name: string): AsyncGenerator<ChangeJournalLine> {
     try {
-      yield* linesOf<Line>(join(folder, name))
+      yield* linesOf<ChangeJournalLine>(join(folder, name))
     } catch (error) {
       skipped(name)(error)
     }
@@ -65,7 +65,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
   async function openFile(day: string) {
     const name = `${day}.${newId()}.${writer}.ndjson`
     await mkdir(folder, { recursive: true, mode: 0o700 })
-    return { day, name, file: await openJournalFile<Line>(join(folder, name)) }
+    return { day, name, file: await openJournalFile<ChangeJournalLine>(join(folder, name)) }
   }
 
   async function closeFile(): Promise<void> {
@@ -106,7 +106,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
     },
     async *lastLines() {
       for (const name of (await names()).filter(one => one.endsWith('.till.ndjson')).reverse()) {
-        let last: Line | undefined
+        let last: ChangeJournalLine | undefined
         for await (last of linesIn(name)) yield last
         if (last) return
       }

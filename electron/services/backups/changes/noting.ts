@@ -1,4 +1,4 @@
-import type { Connection, Txn, Written } from '../../../cluster/etcd/model'
+import type { Connection, Txn, KeyWrite } from '../../../cluster/etcd/model'
 import { fits, put, writesIn } from '../../../cluster/etcd/txn'
 import { keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import { comesBack } from './change'
@@ -29,7 +29,7 @@ function stamped(txn: Txn): Txn {
 export function noting(
   connection: Connection,
   restoreEpochNow: () => RestoreEpoch | undefined,
-  note: (restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]) => void,
+  note: (restoreEpoch: RestoreEpoch, revision: number, written: readonly KeyWrite[]) => void,
 ): Connection {
   const txn: Connection['txn'] = async (wanted, options) => {
     const restoreEpoch = restoreEpochNow()

@@ -7,12 +7,12 @@ import { afterErasures } from '../../customers'
 import { keptForMs } from '../rotation'
 import { forgottenIn, withoutForgotten } from './forgetting'
 import type { ChangeJournal } from './journal'
-import type { Witness } from './witness'
+import type { RevisionWitness } from './witness'
 
 interface UpkeepOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
   ownDir: string
   journal: ChangeJournal
-  witness: Witness
+  witness: RevisionWitness
 }
 
 /** Keeps erased people out of the journal of changes, and drops what every kept backup has. */

@@ -1,29 +1,29 @@
-import type { Change as KeyChange, Written } from '../../../cluster/etcd/model'
+import type { KeyValueChange as KeyChange, KeyWrite } from '../../../cluster/etcd/model'
 import { byRevision, oldestKept, watchOnce } from '../../../cluster/etcd/watch'
 import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keyspace'
 import { instantOf } from '../../../platform/clock'
 import type { Uses } from '../../../terminal/uses'
-import { changeOf, type Write } from './change'
-import type { ChangeJournal, Line } from './journal'
+import { changeOf, type JournalledWrite } from './change'
+import type { ChangeJournal, ChangeJournalLine } from './journal'
 import { isOurMark } from './noting'
 
 /** How far a till has seen a restore epoch go. A cluster that lacks any of it has gone back. */
-export interface Seen extends Pick<Line, 'eraId' | 'past' | 'revision'> {
+export interface WitnessedRevision extends Pick<ChangeJournalLine, 'eraId' | 'past' | 'revision'> {
   /** The last audit record of a till. Nothing changes or deletes one. */
-  record?: Write | undefined
+  record?: JournalledWrite | undefined
 }
 
 /**
  * Writes every till's changes into this till's journal. So a sale outlives the computer that made it, and a lost answer
  * or a crash leaves no gap: the watch goes on where the journal ends.
  */
-export interface Witness {
-  readonly seen: Seen | undefined
+export interface RevisionWitness {
+  readonly seen: WitnessedRevision | undefined
   /** The watch has brought all revisions up to this one. */
   readonly watched: number
   /** While the watch stands, the cluster cannot have been replaced. */
   readonly isLive: boolean
-  note(restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]): void
+  note(restoreEpoch: RestoreEpoch, revision: number, written: readonly KeyWrite[]): void
   /** Watches this restore epoch, unless it does already. @param newest the cluster's revision */
   follow(restoreEpoch: RestoreEpoch, newest: number): Promise<void>
   stop(): void
@@ -35,13 +35,13 @@ interface WitnessOptions extends Uses<'connection' | 'clock'> {
   onDoubt(): void
 }
 
-export async function openWitness({ connection, clock, journal, onDoubt }: WitnessOptions): Promise<Witness> {
-  let seen: Seen | undefined
+export async function openWitness({ connection, clock, journal, onDoubt }: WitnessOptions): Promise<RevisionWitness> {
+  let seen: WitnessedRevision | undefined
   let watched = { eraId: '', revision: 0 }
   let watch: { ending: AbortController; isLive: boolean } | undefined
   let avoid: string | undefined
 
-  function see({ eraId, past, revision, writes }: Line): void {
+  function see({ eraId, past, revision, writes }: ChangeJournalLine): void {
     const before = seen?.eraId === eraId ? seen : undefined
     if (before && before.revision > revision) return
     const record = writes.findLast(({ key, value }) => value && /^audit:T\d/.test(key))
@@ -52,7 +52,7 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
     watched = { eraId: line.eraId, revision: line.watched ?? 0 }
   }
 
-  function note(restoreEpoch: RestoreEpoch, revision: number, written: readonly Written[]): void {
+  function note(restoreEpoch: RestoreEpoch, revision: number, written: readonly KeyWrite[]): void {
     const change = changeOf(restoreEpoch, revision, instantOf(clock), written)
     if (!change) return
     see(change)

@@ -12,12 +12,12 @@ import type { Uses } from '../../../terminal/uses'
 import { buyerNamed } from '../../customers'
 import { placesNamed } from '../../selling'
 import { keptForAll } from './plan'
-import { type Loss, lostMoney, lostSteps, type OrderStates } from './records'
+import { type LostOrderChanges, lostMoney, lostSteps, type OrderStates } from './records'
 
 /** A loss as an admin reads it. */
 export async function described(
   { connection, replica }: Uses<'connection' | 'replica'>,
-  loss: Loss,
+  loss: LostOrderChanges,
 ): Promise<LostOrder> {
   const { before, after, records } = loss
   const { terminalId, lostId, orderId, number, status, currency, places, starts, tickets } = loss.last.lost
@@ -56,7 +56,7 @@ export async function described(
 }
 
 /** It is worked out at the decision, because the order may change afterwards. Cashiers read it, so it has no codes. */
-export function leftBy({ before, after }: Loss): LeftOver | undefined {
+export function leftBy({ before, after }: LostOrderChanges): LeftOver | undefined {
   if (!after) return undefined
   const { money, askedMinor } = summaryOf({ before, after })
   const actions = lostSteps({ before, after }).map(({ action }) => action)

@@ -3,7 +3,7 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { readKeys } from '../../../cluster/etcd/read-keys'
 import { unchanged } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
-import { createAuditLog, type LastNumbers } from '../../../terminal/audit-log'
+import { createAuditLog, type LastSequenceNumbers } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
 import { orderIdIn, recordThatGave, trailEnds } from '../../orders'
 import { numbersIn } from '../../selling'
@@ -11,7 +11,7 @@ import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
 const { ledger: sequences } = keyspace
-const series: Record<string, keyof LastNumbers> = { '': 'lastOrder', R: 'lastReceipt', I: 'lastInvoice' }
+const series: Record<string, keyof LastSequenceNumbers> = { '': 'lastOrder', R: 'lastReceipt', I: 'lastInvoice' }
 
 const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
 
@@ -43,7 +43,7 @@ export async function requireOwnNumbers(
 export interface Behind {
   terminalId: string
   modRevision: number
-  numbers: LastNumbers
+  numbers: LastSequenceNumbers
 }
 
 /**

@@ -12,12 +12,12 @@ import { codesAgain } from './codes'
 import { type Behind, requireOwnNumbers, sequencesBehind } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
-import { type Loss, type LostRecord, lostSteps, type OrderStates } from './records'
+import { type LostOrderChanges, type LostRecord, lostSteps, type OrderStates } from './records'
 import { relabelled } from './relabelled'
 import { onFreeStandingPlaces } from './standing'
 
 /** A recovery, without the writes of the order and of its records. */
-export interface Plan extends OrderStates {
+export interface LostSalePlan extends OrderStates {
   records: LostRecord[]
   behind: Behind[]
   compare: Compare[]
@@ -28,7 +28,7 @@ export interface Plan extends OrderStates {
  * Works out how a loss comes back. It only reads, so the list can say beforehand what a recovery would answer.
  * @throws Refusal `NOT_BROUGHT_BACK`
  */
-export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss): Promise<Plan> {
+export async function planned(parts: Uses<'connection' | 'replica'>, loss: LostOrderChanges): Promise<LostSalePlan> {
   const { connection, replica } = parts
   if (!loss.after) throw obstacle('unknown')
   const { before } = loss

@@ -12,7 +12,7 @@ export interface LostRecord {
 }
 
 /** All that is missing of one order. It is recovered or given up as a whole, because each step builds on the one before. */
-export interface Loss {
+export interface LostOrderChanges {
   /** The undecided records, oldest first. */
   records: LostRecord[]
   /** The one that knows most steps. */
@@ -29,7 +29,7 @@ export interface Loss {
 export async function readLoss(
   parts: Uses<'connection' | 'replica' | 'clock'>,
   orderId: string,
-): Promise<Loss | undefined> {
+): Promise<LostOrderChanges | undefined> {
   const keys = [...parts.replica.state.lostSales].flatMap(([key, lost]) =>
     lost.orderId === orderId ? key : [],
   )

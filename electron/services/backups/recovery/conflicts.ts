@@ -8,7 +8,7 @@ import type { ReplicaState } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
 import { orderIn, orderKey } from '../../orders'
 import { listLost, lostOrder, lostStep } from '../../selling'
-import { type Change, idOf, ordersOf, valuesOf } from '../changes/change'
+import { type JournalledChange, idOf, ordersOf, valuesOf } from '../changes/change'
 
 const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
 
@@ -19,7 +19,7 @@ const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, s
  */
 export async function listing(
   parts: Uses<'connection' | 'replica' | 'log'>,
-  change: Change,
+  change: JournalledChange,
   keys: ReadonlyMap<string, KeyValue>,
   revision: number,
 ): Promise<Op[]> {
@@ -60,7 +60,7 @@ export async function listing(
 
 /** What a manager would call the change. Its papers come first, since she has those in her hand. */
 function subjectOf(
-  change: Change,
+  change: JournalledChange,
   state: ReplicaState,
 ): Pick<Conflict, 'topic' | 'name' | 'start' | 'money' | 'moved'> {
   const idIn = (...kinds: unknown[]) =>
@@ -109,7 +109,7 @@ function subjectOf(
 }
 
 /** Where the same money could move a second time. The safe stays open, or no shift could start. */
-function locksOf(change: Change, { drawers }: ReplicaState): string[] {
+function locksOf(change: JournalledChange, { drawers }: ReplicaState): string[] {
   const shifts = [...valuesOf(change, closing), ...valuesOf(change, drawer)].flatMap(
     ({ shift }) => shift ?? [],
   )

@@ -1,7 +1,7 @@
 import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
 import { fits, unchanged } from '../../../cluster/etcd/txn'
 import { restoreEpochKey } from '../../../data/keyspace'
-import type { Reading } from './restore-epoch'
+import type { EpochReading } from './restore-epoch'
 
 export class RestoreEpochChanged extends ClusterFailure {
   constructor() {
@@ -13,7 +13,7 @@ export class RestoreEpochChanged extends ClusterFailure {
  * The same connection, but its transactions throw `EraChanged` once the restore epoch's key is no longer as it was read.
  * So a replay that a second restore overtakes neither judges a change by the new cluster, nor writes into it.
  */
-export function fenced(connection: Connection, { modRevision }: Reading): Connection {
+export function fenced(connection: Connection, { modRevision }: EpochReading): Connection {
   async function requireRestoreEpoch(): Promise<void> {
     if ((await connection.get(restoreEpochKey))?.modRevision !== modRevision) throw new RestoreEpochChanged()
   }

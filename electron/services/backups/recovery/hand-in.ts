@@ -5,9 +5,9 @@ import { limits } from '../../../cluster/etcd/connection/limits'
 import type { Connection } from '../../../cluster/etcd/model'
 import { maxOps, put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keyspace'
-import { type Change, idOf, isPartOf } from '../changes/change'
+import { type JournalledChange, idOf, isPartOf } from '../changes/change'
 import type { ChangeJournal } from '../changes/journal'
-import type { Reading } from './restore-epoch'
+import type { EpochReading } from './restore-epoch'
 
 const { handed, recovered, conflict } = keyspace
 
@@ -24,7 +24,7 @@ export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoc
     const decoded = conflict.decode(value)
     if (decoded.ok) (decoded.value.settled ? dealtWith : listed).add(decoded.value.changeId)
   }
-  const changes = new Map<string, Change>()
+  const changes = new Map<string, JournalledChange>()
   for await (const line of journal.lines())
     if (line.houseId === restoreEpoch.houseId && !isPartOf(restoreEpoch, line) && !dealtWith.has(idOf(line)))
       changes.set(idOf(line), line)
@@ -35,7 +35,7 @@ export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoc
 const packedAtMost = 1_400_000
 
 /** A change that is too large goes without its values, and as if it had found other ones. So it is listed. */
-function pack(change: Change): string {
+function pack(change: JournalledChange): string {
   const text = deflateSync(JSON.stringify(change)).toString('base64')
   if (text.length <= packedAtMost) return text
   return pack({
@@ -50,8 +50,8 @@ function pack(change: Change): string {
  */
 export async function handIn(
   connection: Connection,
-  { modRevision }: Reading,
-  changes: readonly Change[],
+  { modRevision }: EpochReading,
+  changes: readonly JournalledChange[],
 ): Promise<void> {
   const there = new Set(
     (await allUnder(connection, handed.prefix(), { keysOnly: true })).map(({ key }) => key),
@@ -69,7 +69,7 @@ export async function handIn(
   }
 }
 
-export async function handedChanges(connection: Connection): Promise<Change[]> {
+export async function handedChanges(connection: Connection): Promise<JournalledChange[]> {
   return (await allUnder(connection, handed.prefix())).flatMap(({ value }) => {
     const decoded = handed.decode(value)
     return decoded.ok

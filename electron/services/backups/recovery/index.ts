@@ -1,7 +1,7 @@
 import { type BackgroundJob, backgroundJob } from '../../../cluster/background-job'
 import { ClusterFailure, type Connection, needsMending } from '../../../cluster/etcd/model'
 import { formatVersions, keyspace, type RestoreEpoch } from '../../../data/keyspace'
-import { restoreEpochIn, type Told, toldState } from '../../../data/replica'
+import { restoreEpochIn, type ObservableState, toldState } from '../../../data/replica'
 import { systemClock } from '../../../platform/clock'
 import { reaches } from '../../../terminal/format-version'
 import { type ChangeJournal, openChangeJournal } from '../changes/journal'
@@ -11,7 +11,7 @@ import { openWitness } from '../changes/witness'
 import { type Gate, gated } from './gate'
 import { withLocks } from './locks'
 import type { ReplayOptions } from './replay'
-import { owesJournal, type Reading, readRestoreEpoch } from './restore-epoch'
+import { owesJournal, type EpochReading, readRestoreEpoch } from './restore-epoch'
 import { createRounds } from './rounds'
 
 /** Brings back what the cluster has forgotten: docs/internals/recovery.md. It starts before every capability. */
@@ -20,7 +20,7 @@ export interface Recovery {
   readonly connection: Connection
   readonly journal: Pick<ChangeJournal, 'lines'>
   /** True while changes come back, and nobody sells. */
-  readonly isUnderWay: Told<boolean>
+  readonly isUnderWay: ObservableState<boolean>
   /** Resolves when the till has looked at the restore epoch, and no recovery is under way or can go on. */
   untilOver(onUnderWay?: () => void): Promise<void>
   readonly backgroundJobs: readonly BackgroundJob[]
@@ -46,7 +46,7 @@ export async function openRecovery(
   const noted = noting(connection, () => restoreEpoch, witness.note)
   const step = createRounds({ ...options, connection: noted, journal, before: () => before })
 
-  const isDue = ({ era: restoreEpoch, wentBack }: Pick<Reading, 'era' | 'wentBack'>) =>
+  const isDue = ({ era: restoreEpoch, wentBack }: Pick<EpochReading, 'era' | 'wentBack'>) =>
     restoreEpoch !== undefined &&
     (wentBack || restoreEpoch.round !== undefined || owesJournal(restoreEpoch, terminalId))
 

@@ -2,7 +2,7 @@ import { readKeys } from '../../../cluster/etcd/read-keys'
 import { claimKey, keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import { placeAt, rivalsOf } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
-import type { Change } from '../changes/change'
+import type { JournalledChange } from '../changes/change'
 
 const { claim, area, audit } = keyspace
 
@@ -13,7 +13,7 @@ const { claim, area, audit } = keyspace
  */
 export async function hasPlaces(
   { connection, replica }: Uses<'connection' | 'replica'>,
-  { writes }: Change,
+  { writes }: JournalledChange,
   restoreEpoch: RestoreEpoch,
   revision: number,
 ): Promise<boolean> {

@@ -15,13 +15,13 @@ import {
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
-  type Change,
+  type JournalledChange,
   fingerprint,
   holdsOrder,
   idOf,
   inReplayOrder,
   valuesOf,
-  type Write,
+  type JournalledWrite,
 } from '../changes/change'
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
 import { stamping } from '../changes/noting'
@@ -29,8 +29,8 @@ import { listing } from './conflicts'
 import { fenced, RestoreEpochChanged } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
-import type { Reading } from './restore-epoch'
-import { type Verdict, verdictOn } from './verdict'
+import type { EpochReading } from './restore-epoch'
+import { type RecoveryVerdict, verdictOn } from './verdict'
 
 const { handed, recovered, conflict, audit, claim, stamp } = keyspace
 
@@ -44,7 +44,7 @@ export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
  */
 export async function replay(
   options: ReplayOptions,
-  reading: Reading & { era: RestoreEpoch },
+  reading: EpochReading & { era: RestoreEpoch },
   onBack: (record: AuditRecord) => void,
 ): Promise<boolean> {
   try {
@@ -65,8 +65,8 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   let leaseId: string | undefined
 
   async function opsOf(
-    { at }: Change,
-    writes: readonly Write[],
+    { at }: JournalledChange,
+    writes: readonly JournalledWrite[],
     keys: ReadonlyMap<string, KeyValue>,
   ): Promise<Op[]> {
     const ops: Op[] = []
@@ -84,7 +84,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   }
 
   /** @param isUnfit the cluster cannot take the change as it is */
-  async function tryOnce(journaled: Change, isUnfit = false): Promise<boolean> {
+  async function tryOnce(journaled: JournalledChange, isUnfit = false): Promise<boolean> {
     const change = await withAddresses(options, journaled)
     const id = idOf(change)
     const keys = await readKeys(connection, [
@@ -97,7 +97,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
       keys,
       hasPlaces: await hasPlaces(options, change, restoreEpoch, revision),
     }
-    const verdict: Verdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
+    const verdict: RecoveryVerdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
     if (await endHoldsOn(options, verdict.writes, keys)) return false
     const marks =
       verdict.is === 'conflict'
@@ -117,8 +117,8 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   }
 
   /** One change that is too large or damaged must not keep the venue from selling. */
-  function tryOrList(change: Change): Promise<boolean> {
-    const listed = (writes: Write[]) => (err: unknown) => {
+  function tryOrList(change: JournalledChange): Promise<boolean> {
+    const listed = (writes: JournalledWrite[]) => (err: unknown) => {
       if (err instanceof ClusterFailure && err.reason !== 'malformed') throw err
       log.error({ 'event.action': 'change-unfit', err }, 'could not replay a change; listing it instead')
       return tryOnce({ ...change, writes }, true)
@@ -145,12 +145,12 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
 }
 
-function stampOfErasure({ writes }: Change): Op[] {
+function stampOfErasure({ writes }: JournalledChange): Op[] {
   const erased = writes.flatMap(({ key, value, was, erases }) => (erases && !value ? { key, was } : []))
   return erased.length > 0 ? [put(stamp.key('house'), stamp.encode({ erased }))] : []
 }
 
-function marksOf(change: Change, { is }: Verdict, keys: ReadonlyMap<string, KeyValue>): Op[] {
+function marksOf(change: JournalledChange, { is }: RecoveryVerdict, keys: ReadonlyMap<string, KeyValue>): Op[] {
   const id = idOf(change)
   // An earlier recovery's mark may hold a booking.
   if (keys.has(recovered.key(id))) return []
@@ -169,19 +169,19 @@ function marksOf(change: Change, { is }: Verdict, keys: ReadonlyMap<string, KeyV
 }
 
 /** Finds the addresses that a change frees without naming them. */
-async function withAddresses({ connection }: ReplayOptions, change: Change): Promise<Change> {
+async function withAddresses({ connection }: ReplayOptions, change: JournalledChange): Promise<JournalledChange> {
   const owners = change.writes.flatMap(({ key, was }) => (key === someAddress ? [was] : []))
   if (owners.length === 0) return change
   const freed = (await allUnder(connection, someAddress))
     .filter(({ key, value }) => owners.includes(fingerprint(key, value)))
-    .map(({ key }): Write => ({ key, erases: true }))
+    .map(({ key }): JournalledWrite => ({ key, erases: true }))
   return { ...change, writes: [...change.writes.filter(({ key }) => key !== someAddress), ...freed] }
 }
 
 /** A ticket that was paid goes before a basket. Most such baskets are the backup's, and were sold long ago. */
 async function endHoldsOn(
   { connection }: ReplayOptions,
-  writes: readonly Write[],
+  writes: readonly JournalledWrite[],
   keys: ReadonlyMap<string, KeyValue>,
 ) {
   const leases = new Set(writes.flatMap(({ key }) => (claim.parts(key) && keys.get(key)?.leaseId) ?? []))
@@ -190,7 +190,7 @@ async function endHoldsOn(
 }
 
 /** A basket of the backup that was recalled, handed on or freed since must not hold its places again. */
-async function endBasketsOf({ connection }: ReplayOptions, change: Change): Promise<void> {
+async function endBasketsOf({ connection }: ReplayOptions, change: JournalledChange): Promise<void> {
   for (const { subject, detail } of valuesOf(change, audit)) {
     if (!basketEnded.safeParse(detail).success) continue
     const leaseId = keyspace.basket.parts(subject) && (await connection.get(subject))?.leaseId
@@ -201,7 +201,7 @@ async function endBasketsOf({ connection }: ReplayOptions, change: Change): Prom
 const comparedSinglyUpTo = 50
 
 /** The compares that the keys are as they were read, after `revision`. Many keys are compared as one range a kind. */
-function asRead(writes: readonly Write[], found: ReadonlyMap<string, KeyValue>, revision: number): Compare[] {
+function asRead(writes: readonly JournalledWrite[], found: ReadonlyMap<string, KeyValue>, revision: number): Compare[] {
   if (writes.length <= comparedSinglyUpTo)
     return writes.map(({ key }) => unchanged(key, found.get(key)?.modRevision ?? 0))
   const ranges = new Map<string | undefined, { key: string; rangeEnd: string }>()

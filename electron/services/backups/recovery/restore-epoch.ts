@@ -4,10 +4,10 @@ import type { Connection, Txn } from '../../../cluster/etcd/model'
 import { put, remove, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keyspace'
 import { comesBack } from '../changes/change'
-import type { Seen } from '../changes/witness'
+import type { WitnessedRevision } from '../changes/witness'
 
 /** The restore epoch's key as the cluster has it now. */
-export interface Reading {
+export interface EpochReading {
   era: RestoreEpoch | undefined
   modRevision: number
   clusterId: string
@@ -16,7 +16,7 @@ export interface Reading {
   wentBack: boolean
 }
 
-export async function readRestoreEpoch(connection: Connection, seen?: Seen): Promise<Reading> {
+export async function readRestoreEpoch(connection: Connection, seen?: WitnessedRevision): Promise<EpochReading> {
   const deadlineMs = limits.deadlineMs.read
   const {
     kvs: [kv],
@@ -25,7 +25,7 @@ export async function readRestoreEpoch(connection: Connection, seen?: Seen): Pro
   } = await connection.range(restoreEpochKey, `${restoreEpochKey}\0`, { deadlineMs })
   const decoded = kv && keyspace.era.decode(kv.value)
   const restoreEpoch = decoded?.ok ? decoded.value : undefined
-  async function lacks({ eraId, record, ...last }: Seen): Promise<boolean> {
+  async function lacks({ eraId, record, ...last }: WitnessedRevision): Promise<boolean> {
     if (eraId !== restoreEpoch?.eraId) return (restoreEpoch?.eraId ?? '') in last.past
     if (revision < last.revision) return true
     return record !== undefined && (await connection.get(record.key))?.value !== record.value
@@ -38,7 +38,7 @@ export async function readRestoreEpoch(connection: Connection, seen?: Seen): Pro
 /** Writes the restore epoch's key, or deletes it, unless somebody else was faster. The caller reads it again in either case. */
 export async function writeRestoreEpoch(
   connection: Connection,
-  { modRevision }: Reading,
+  { modRevision }: EpochReading,
   restoreEpoch: RestoreEpoch | undefined,
   more: Txn = { compare: [], success: [] },
 ): Promise<void> {
@@ -51,7 +51,7 @@ export async function writeRestoreEpoch(
   })
 }
 
-export function firstRestoreEpoch({ clusterId, revision }: Reading): RestoreEpoch {
+export function firstRestoreEpoch({ clusterId, revision }: EpochReading): RestoreEpoch {
   const eraId = v7()
   return { eraId, houseId: eraId, clusterId, from: revision, past: {}, handedIn: [] }
 }
@@ -67,7 +67,7 @@ const unwatchedAtMost = 100_000
 export async function nextRestoreEpoch(
   connection: Connection,
   before: RestoreEpoch,
-  { clusterId, revision }: Reading,
+  { clusterId, revision }: EpochReading,
   watched = Number.POSITIVE_INFINITY,
 ): Promise<RestoreEpoch> {
   let last = before.from

@@ -11,7 +11,7 @@ import {
   firstRestoreEpoch,
   nextRestoreEpoch,
   owesJournal,
-  type Reading,
+  type EpochReading,
   writeRestoreEpoch,
 } from './restore-epoch'
 
@@ -40,7 +40,7 @@ export function createRounds(options: RoundsOptions) {
   /** Counted as the preview of a restore counts them. */
   const cameBack = new Set<string>()
 
-  async function afterHandingIn(reading: Reading, restoreEpoch: RestoreEpoch): Promise<RestoreEpoch> {
+  async function afterHandingIn(reading: EpochReading, restoreEpoch: RestoreEpoch): Promise<RestoreEpoch> {
     const { changes, isNews } = await lackedBy(connection, restoreEpoch, journal)
     const handedIn = [...restoreEpoch.handedIn, terminalId]
     if (!restoreEpoch.round)
@@ -69,7 +69,7 @@ export function createRounds(options: RoundsOptions) {
     )
   }
 
-  async function finish(reading: Reading & { era: RestoreEpoch }): Promise<void> {
+  async function finish(reading: EpochReading & { era: RestoreEpoch }): Promise<void> {
     const allSequences = await readAllSequences(connection)
     if (
       !(await replay(options, reading, record =>
@@ -88,7 +88,7 @@ export function createRounds(options: RoundsOptions) {
     )
   }
 
-  return async function step(reading: Reading): Promise<'now' | 'soon' | 'never'> {
+  return async function step(reading: EpochReading): Promise<'now' | 'soon' | 'never'> {
     const { era: restoreEpoch } = reading
     const write = (next: RestoreEpoch | undefined) =>
       writeRestoreEpoch(connection, reading, next).then(() => 'now' as const)

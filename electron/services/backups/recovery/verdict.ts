@@ -1,7 +1,7 @@
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import {
-  type Change,
+  type JournalledChange,
   comesBack,
   fingerprint,
   idOf,
@@ -9,18 +9,18 @@ import {
   lasting,
   originalsOf,
   positionOf,
-  type Write,
+  type JournalledWrite,
 } from '../changes/change'
 
 const { recovered, audit, gift } = keyspace
 
 /** What becomes of a change, and which of its writes are carried out. */
-export interface Verdict {
+export interface RecoveryVerdict {
   is: 'there' | 'back' | 'back-without-record' | 'conflict'
-  writes: Write[]
+  writes: JournalledWrite[]
 }
 
-export interface Found {
+export interface RecoverySnapshot {
   era: RestoreEpoch
   /** The change's keys and its `recovered` mark, as far as they exist. */
   keys: ReadonlyMap<string, KeyValue>
@@ -28,10 +28,10 @@ export interface Found {
   hasPlaces: boolean
 }
 
-export function verdictOn(change: Change, found: Found): Verdict {
+export function verdictOn(change: JournalledChange, found: RecoverySnapshot): RecoveryVerdict {
   if (isThere(change, found)) return { is: 'there', writes: [] }
   const { era: restoreEpoch, keys, hasPlaces } = found
-  const isAsFound = ({ key, was, erases }: Write) =>
+  const isAsFound = ({ key, was, erases }: JournalledWrite) =>
     erases || fingerprint(key, lasting(key, keys.get(key))) === was
   const those = (...ways: ReturnType<typeof comesBack>[]) =>
     change.writes.filter(({ key }) => ways.includes(comesBack(key)))
@@ -51,9 +51,9 @@ export function verdictOn(change: Change, found: Found): Verdict {
 }
 
 /** A change that an earlier recovery made is there if its original is. It names that by the mark that it wrote. */
-function isThere(change: Change, { era: restoreEpoch, keys }: Found): boolean {
+function isThere(change: JournalledChange, { era: restoreEpoch, keys }: RecoverySnapshot): boolean {
   const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(restoreEpoch, positionOf(id))
-  const isWritten = ({ key, value }: Write) => lasting(key, keys.get(key)) === value
+  const isWritten = ({ key, value }: JournalledWrite) => lasting(key, keys.get(key)) === value
   return (
     [idOf(change), ...originalsOf(change)].some(isDone) ||
     // An erasure that finds nothing is replayed all the same, so that the journals have it for the next backup.

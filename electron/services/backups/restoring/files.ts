@@ -10,12 +10,12 @@ import { readTypedPath } from '../../../platform/os/typed-path'
 import { backupFileIn, newestFirst } from '../folder'
 import { requireAnswer, requireReadable } from '../folder-answers'
 
-export interface Chosen {
+export interface ChosenBackup {
   folder: string
   name: string
 }
 
-export type Offered = {
+export type BackupFolderListing = {
   folder: string
   backups: BackupFile[]
 }
@@ -25,7 +25,7 @@ export type Offered = {
  * @param usual the till's backup folder, which does not exist before its first backup
  * @throws BackupFailure; Refusal `BAD_PATH`
  */
-export async function backupsAt(typed: string | undefined, usual: string): Promise<Offered> {
+export async function backupsAt(typed: string | undefined, usual: string): Promise<BackupFolderListing> {
   const path = readTypedPath(typed ?? usual, usual)
   await requireAnswer(path)
   const one = await backupFileIn(dirname(path), basename(path))
@@ -43,7 +43,7 @@ export async function backupsAt(typed: string | undefined, usual: string): Promi
 }
 
 /** @throws Refusal `NOT_FOUND`, BackupFailure */
-export async function findBackup({ folder, name }: Chosen): Promise<BackupFile> {
+export async function findBackup({ folder, name }: ChosenBackup): Promise<BackupFile> {
   await requireAnswer(folder)
   const file = await backupFileIn(folder, name)
   if (!file) throw new Refusal('NOT_FOUND', { what: 'backup', id: name })
@@ -53,7 +53,7 @@ export async function findBackup({ folder, name }: Chosen): Promise<BackupFile> 
 /** Remembers the check of the last file while that stays as it is, so that a restore does not repeat its preview's. */
 export function checkingOnce<Found>(check: (path: string) => Promise<Found>) {
   let last: { mark: string; found: Found } | undefined
-  return async ({ folder, name }: Chosen): Promise<Found> => {
+  return async ({ folder, name }: ChosenBackup): Promise<Found> => {
     const path = join(folder, name)
     await requireReadable(path)
     const { size, ctimeMs } = await stat(path).catch(error => Promise.reject(fileFailure(path, error)))

@@ -11,7 +11,7 @@ import { openChangeJournal } from '../changes/journal'
 import { readRestoreEpoch } from '../recovery/restore-epoch'
 
 /** A data folder has one till for each venue that it has been in, each in its own subfolder. */
-interface Folders {
+interface IdentityFolders {
   dataDir: string
   /** The subfolder that the till's access names. Default: the data folder itself. */
   folder?: string | undefined
@@ -69,7 +69,7 @@ async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: str
  * not look at the till of its own nodes, since it may be a clone of that computer.
  * @throws DataFolderFailure if the identity that was last in use is unreadable
  */
-export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: Folders) {
+export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: IdentityFolders) {
   const last = await lastTillFolder(dataDir, folder)
   const belongs = await belongsTo(venue, join(dataDir, last), log)
   if (belongs) return last
@@ -80,7 +80,7 @@ export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = ''
 }
 
 /** Chooses where the till keeps its files in this cluster's venue, and notes that for commands. @returns the path */
-export async function chooseOwnDir(connection: Connection, folders: Folders): Promise<string> {
+export async function chooseOwnDir(connection: Connection, folders: IdentityFolders): Promise<string> {
   const { dataDir, folder = '', log } = folders
   const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readRestoreEpoch(connection)])
   const last = await lastTillFolder(dataDir, folder)

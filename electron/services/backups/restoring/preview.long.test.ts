@@ -14,7 +14,7 @@ import { step } from '../../../tools/testing/restored-trade'
 import { untilRecovered } from '../../../tools/testing/restoring-venue'
 import { newSale, seats } from '../../../tools/testing/terminal'
 import { openSmallVenue } from '../../../tools/testing/venue'
-import type { Chosen } from './files'
+import type { ChosenBackup } from './files'
 
 const lastVerifiedAt = async (page: TerminalClient) =>
   (await firstOf(page.backups.state())).lastVerified?.takenAt
@@ -28,7 +28,7 @@ async function backUp(page: TerminalClient) {
   return { chosen: { folder, name: backups[0]?.name ?? '' }, takenAt: backups[0]?.takenAt }
 }
 
-async function restore(page: TerminalClient, chosen: Chosen) {
+async function restore(page: TerminalClient, chosen: ChosenBackup) {
   const restoreId = newId()
   await page.rescue.restore({ ...chosen, restoreId })
   const progress = () => page.rescue.progress({ restoreId })

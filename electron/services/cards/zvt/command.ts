@@ -1,18 +1,18 @@
-import type { Listener } from '../driver'
+import type { CardListener } from '../driver'
 import { control, result, statusOf } from './codes'
-import { type Fields, fieldsIn, numberIn } from './fields'
-import { type Line, LineFailure, type Message } from './line'
+import { type ZvtFields, fieldsIn, numberIn } from './fields'
+import { type ZvtConnection, LineFailure, type ZvtMessage } from './line'
 import { gatherReceipts } from './receipts'
 
 /** How long a terminal may be silent. */
-export interface Patience {
+export interface ZvtTimeouts {
   /** Until it confirms a message: T3 of the specification. */
   confirmMs: number
   /** Between two messages of a command, unless it asks for more: T4. */
   workMs: number
 }
 
-export interface Command {
+export interface ZvtCommand {
   control: number
   data: readonly number[]
 }
@@ -21,14 +21,14 @@ export interface Reply {
   /** The result: 00, or why the command was not carried out. */
   code: number
   /** The fields of the last status information. */
-  status: Fields
+  status: ZvtFields
   /** The fields of the completion. */
-  completion: Fields
+  completion: ZvtFields
 }
 
 const minuteMs = 60_000
-const none: Fields = new Map()
-const isConfirmation = (message: Message) => message.control >= control.accepted
+const none: ZvtFields = new Map()
+const isConfirmation = (message: ZvtMessage) => message.control >= control.accepted
 
 /**
  * Sends a command. The terminal confirms it, sends statuses and receipts, and ends with a completion or an abort. The
@@ -36,10 +36,10 @@ const isConfirmation = (message: Message) => message.control >= control.accepted
  * @throws LineFailure
  */
 export async function sendCommand(
-  line: Line,
-  command: Command,
-  patience: Patience,
-  listener: Listener & { abort?: AbortSignal | undefined },
+  line: ZvtConnection,
+  command: ZvtCommand,
+  patience: ZvtTimeouts,
+  listener: CardListener & { abort?: AbortSignal | undefined },
 ): Promise<Reply> {
   line.send(command.control, command.data)
   const first = await line.next(patience.confirmMs)
@@ -64,15 +64,15 @@ export async function sendCommand(
 }
 
 /** The result in a confirmation. `84 1E` has it as its data. */
-function refusalIn(message: Message): number {
+function refusalIn(message: ZvtMessage): number {
   const code = message.control & 0xff
   return code === (control.aborted & 0xff) ? (message.data[0] ?? code) : code
 }
 
 async function follow(
-  line: Line,
-  patience: Patience,
-  listener: Listener,
+  line: ZvtConnection,
+  patience: ZvtTimeouts,
+  listener: CardListener,
   receipts: ReturnType<typeof gatherReceipts>,
 ): Promise<Reply> {
   let status = none

@@ -1,5 +1,5 @@
 import { control } from './codes'
-import type { Command } from './command'
+import type { ZvtCommand } from './command'
 import { bcd, field } from './fields'
 import { receiptColumns } from './receipts'
 
@@ -16,7 +16,7 @@ export function commandsFor(terminal: { password: string; printsAtTill: boolean 
   const password = bcd(terminal.password, 3)
   const currency = bcd(currencyNumber, 2)
   const money = (minor: number) => [field.amount, ...bcd(minor, 6), field.currency, ...currency]
-  const command = (control: number, ...data: number[]): Command => ({ control: control, data })
+  const command = (control: number, ...data: number[]): ZvtCommand => ({ control: control, data })
   const repeat = (bits: number) => command(control.repeatReceipt, ...password, field.service, bits)
   const configByte = config.sendsStatuses | (terminal.printsAtTill ? config.tillPrints : 0)
   return {
@@ -34,4 +34,4 @@ export function commandsFor(terminal: { password: string; printsAtTill: boolean 
       command(control.reversal, ...password, field.receiptNumber, ...bcd(receiptNumber, 2), ...money(minor)),
   }
 }
-export type Commands = ReturnType<typeof commandsFor>
+export type ZvtCommands = ReturnType<typeof commandsFor>

@@ -46,10 +46,10 @@ const lengthDigits = new Map([
   ...sized(3, 0x24, 0x2e, 0x3c, 0x60, 0x9a, 0xaf),
 ])
 
-export type Fields = ReadonlyMap<number, Buffer>
+export type ZvtFields = ReadonlyMap<number, Buffer>
 
 /** Reads fields up to the first that is unknown or cut off. */
-export function fieldsIn(data: Buffer): Fields {
+export function fieldsIn(data: Buffer): ZvtFields {
   const fields = new Map<number, Buffer>()
   for (let at = 0; at < data.length; ) {
     const name = data.readUInt8(at)
@@ -61,7 +61,7 @@ export function fieldsIn(data: Buffer): Fields {
   return fields
 }
 
-function spanOf(name: number, data: Buffer, at: number): Span | undefined {
+function spanOf(name: number, data: Buffer, at: number): ByteSpan | undefined {
   if (name === field.tlv) return tlvSpan(data, at)
   const bytes = fixedBytes.get(name)
   if (bytes) return { start: at, end: at + bytes }
@@ -71,13 +71,13 @@ function spanOf(name: number, data: Buffer, at: number): Span | undefined {
   return { start: at + digits, end: at + digits + length }
 }
 
-interface Span {
+interface ByteSpan {
   start: number
   end: number
 }
 
 /** A length below 128 is one byte. Otherwise that byte says how many bytes of length follow. */
-function tlvSpan(data: Buffer, at: number): Span {
+function tlvSpan(data: Buffer, at: number): ByteSpan {
   const first = data[at] ?? 0
   const start = at + 1 + (first < 0x80 ? 0 : first & 0x7f)
   const length =

@@ -1,22 +1,22 @@
 import type { CardTerminalSettings, NotDone } from '#shared/cards/card-terminal'
-import { type Answer, type Driver, type Listener, type Mark, noAnswer } from '../driver'
+import { type CardResponse, type Driver, type CardListener, type CardTraceMark, noAnswer } from '../driver'
 import { currencyNumbers, failureOf, result } from './codes'
-import { type Command, type Patience, type Reply, sendCommand } from './command'
-import { type Commands, commandsFor } from './commands'
-import { type Fields, field, numberIn } from './fields'
+import { type ZvtCommand, type ZvtTimeouts, type Reply, sendCommand } from './command'
+import { type ZvtCommands, commandsFor } from './commands'
+import { type ZvtFields, field, numberIn } from './fields'
 import { LineFailure, openLine } from './line'
 import { outcomeOf, outcomeSince, receiptNumberIn, resultOf } from './outcomes'
 
-const specified: Patience = { confirmMs: 5_000, workMs: 180_000 }
-const deaf: Listener = { status() {}, receipt() {} }
+const specified: ZvtTimeouts = { confirmMs: 5_000, workMs: 180_000 }
+const deaf: CardListener = { status() {}, receipt() {} }
 
 /** A connection on which the terminal has accepted the till. */
-interface Session {
+interface ZvtSession {
   deviceId: string
   /** Its status byte asks for an initialisation or a diagnosis. Many terminals take payments all the same. */
   needsService: boolean
-  commands: Commands
-  send(command: Command, listener?: Parameters<typeof sendCommand>[3]): Promise<Reply>
+  commands: ZvtCommands
+  send(command: ZvtCommand, listener?: Parameters<typeof sendCommand>[3]): Promise<Reply>
 }
 
 /**
@@ -31,14 +31,14 @@ export function zvtDriver(
   /** Registers at the terminal, and runs `work`. A failure of the connection is returned as `not-done`. */
   async function inSession<T>(
     currency: string,
-    work: (session: Session) => Promise<T>,
+    work: (session: ZvtSession) => Promise<T>,
     abort?: AbortSignal,
   ): Promise<T | NotDone> {
     const currencyNumber = currencyNumbers[currency]
     if (!currencyNumber) return { is: 'not-done', why: 'currency' }
     const commands = commandsFor(terminal, currencyNumber)
     const line = openLine(terminal, closing)
-    const send: Session['send'] = (command, listener = { ...deaf, abort }) =>
+    const send: ZvtSession['send'] = (command, listener = { ...deaf, abort }) =>
       sendCommand(line, command, patience, listener)
     try {
       const { code, completion } = await send(commands.register)
@@ -69,7 +69,7 @@ export function zvtDriver(
         async session => {
           const { commands, deviceId } = session
           let code: number = result.ok
-          const attempt = async (command: Command): Promise<Answer> => {
+          const attempt = async (command: ZvtCommand): Promise<CardResponse> => {
             const last = await lastTransaction(session)
             if ('is' in last) return last
             if (listener.abort.aborted) return { is: 'not-done', why: 'aborted' }
@@ -91,7 +91,7 @@ export function zvtDriver(
       ),
 
     async findOut(task, before, listener) {
-      let answer: Answer = noAnswer
+      let answer: CardResponse = noAnswer
       await inSession(task.currency, async session => {
         const last = await lastTransaction(session)
         if ('is' in last) return
@@ -104,7 +104,7 @@ export function zvtDriver(
 }
 
 /** Asks for the terminal's last transaction. One that has none, or does not know the command, gives no fields. */
-async function lastTransaction(session: Session): Promise<{ mark: Mark; status: Fields } | NotDone> {
+async function lastTransaction(session: ZvtSession): Promise<{ mark: CardTraceMark; status: ZvtFields } | NotDone> {
   const { code, status } = await session.send(session.commands.lastStatus)
   if (status.size === 0 && failureOf(code).why === 'busy') return failureOf(code)
   return { mark: { deviceId: session.deviceId, trace: numberIn(status.get(field.trace)) }, status }

@@ -2,7 +2,7 @@ import { connect } from 'node:net'
 import type { CardProblem } from '#shared/cards/card-terminal'
 
 /** One message ("APDU"): two bytes of control, the length, and the data. Over TCP nothing else frames it. */
-export interface Message {
+export interface ZvtMessage {
   control: number
   data: Buffer
 }
@@ -16,10 +16,10 @@ export class LineFailure extends Error {
 }
 
 /** A connection to a card terminal. */
-export interface Line {
+export interface ZvtConnection {
   send(control: number, data?: readonly number[]): void
   /** @throws LineFailure */
-  next(withinMs: number): Promise<Message>
+  next(withinMs: number): Promise<ZvtMessage>
   /** Gives the message that is being waited for only so much longer. */
   hurry(withinMs: number): void
   close(): void
@@ -31,7 +31,7 @@ const classes = [0x04, 0x06, 0x80, 0x84]
 const longLength = 0xff
 
 /** Begins to connect. A failure shows at the first `next`. @param closing ends the connection */
-export function openLine({ host, port }: { host: string; port: number }, closing: AbortSignal): Line {
+export function openLine({ host, port }: { host: string; port: number }, closing: AbortSignal): ZvtConnection {
   const socket = connect({ host, port, noDelay: true })
   let received = Buffer.alloc(0)
   let failure: LineFailure | undefined
@@ -48,7 +48,7 @@ export function openLine({ host, port }: { host: string; port: number }, closing
     clearTimeout(timer)
     timer = setTimeout(() => fail(socket.connecting ? 'unreachable' : 'silent'), withinMs).unref()
   }
-  const take = (): Message | undefined => {
+  const take = (): ZvtMessage | undefined => {
     const [first, , short = 0] = received
     if (first !== undefined && !classes.includes(first)) throw new LineFailure('not-a-terminal')
     const start = short === longLength ? 5 : 3

@@ -1,8 +1,8 @@
 import type { CardOutcome, DayTotals } from '#shared/cards/card-terminal'
-import type { Mark, Task } from '../driver'
+import type { CardTraceMark, Task } from '../driver'
 import { failureOf, result } from './codes'
 import type { Reply } from './command'
-import { type Fields, field, numberIn } from './fields'
+import { type ZvtFields, field, numberIn } from './fields'
 
 /** The order of the sums in an end of day. Each has one byte of count and six of amount, after two receipt numbers. */
 const brands = ['girocard', 'JCB', 'Mastercard', 'American Express', 'Visa', 'Diners', 'other']
@@ -35,7 +35,7 @@ export function outcomeOf(task: Task, deviceId: string, reply: Reply): CardOutco
  * What the terminal's last transaction says about a task whose answer was lost. It is the task only if it is the very
  * next one after `before`, so that neither the payment of the customer before nor a reversal is taken for it.
  */
-export function outcomeSince(task: Task, before: Mark, now: Mark, last: Fields): CardOutcome {
+export function outcomeSince(task: Task, before: CardTraceMark, now: CardTraceMark, last: ZvtFields): CardOutcome {
   if (before.deviceId !== now.deviceId || before.trace === undefined) return unknown
   if (now.trace === before.trace) return { is: 'not-done', why: 'lost' }
   const code = last.get(field.result)?.[0]
@@ -46,7 +46,7 @@ export function outcomeSince(task: Task, before: Mark, now: Mark, last: Fields):
   return isOwn ? doneOf(task, now.deviceId, last) : unknown
 }
 
-function doneOf(task: Task, deviceId: string, status: Fields): CardOutcome {
+function doneOf(task: Task, deviceId: string, status: ZvtFields): CardOutcome {
   const amountMinor = numberIn(status.get(field.amount))
   if (task.does === 'close-day')
     return {
@@ -66,7 +66,7 @@ function doneOf(task: Task, deviceId: string, status: Fields): CardOutcome {
   }
 }
 
-function totalsOf(totalMinor: number, status: Fields): DayTotals {
+function totalsOf(totalMinor: number, status: ZvtFields): DayTotals {
   const sums = status.get(field.totals)?.subarray(4)
   const all = brands.map((brand, n) => ({
     brand,

@@ -8,7 +8,7 @@ import {
   type FakeCardTerminal,
   startFakeCardTerminal,
 } from '../../../tools/testing/fake-card-terminal'
-import type { Mark, Task } from '../driver'
+import type { CardTraceMark, Task } from '../driver'
 import { zvtDriver } from '.'
 import { commandsFor } from './commands'
 import { field, fieldsIn } from './fields'
@@ -24,13 +24,13 @@ const patient = { confirmMs: 20_000, workMs: 20_000 }
 
 function start(settings: Partial<CardTerminalSettings> = {}, patience = patient) {
   const driver = zvtDriver({ ...device.settings, ...settings }, new AbortController().signal, patience)
-  const [statuses, receipts, marks]: [CardStatus[], string[][], Mark[]] = [[], [], []]
+  const [statuses, receipts, marks]: [CardStatus[], string[][], CardTraceMark[]] = [[], [], []]
   const aborting = new AbortController()
   const listener = {
     abort: aborting.signal,
     status: (status: CardStatus) => void statuses.push(status),
     receipt: (lines: string[]) => void receipts.push(lines),
-    beginning: async (mark: Mark) => void marks.push(mark),
+    beginning: async (mark: CardTraceMark) => void marks.push(mark),
   }
   return {
     statuses,

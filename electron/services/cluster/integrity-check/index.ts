@@ -1,13 +1,13 @@
 import { join } from 'node:path'
 import type { IntegrityCheckResult, IntegrityCheckState } from '#shared/cluster/integrity-check-contract'
-import type { FromProver, IntegrityCheckPlan } from '../../../checks/audit/prover'
-import { type Told, toldState } from '../../../data/replica'
+import type { IntegrityWorkerMessage, IntegrityCheckPlan } from '../../../checks/audit/prover'
+import { type ObservableState, toldState } from '../../../data/replica'
 import type { Log } from '../../../platform/logging/log'
 import { type OwnProcess, startProcess } from '../../../platform/processes'
-import type { Kept } from '../../../terminal/kept'
+import type { PersistedValue } from '../../../terminal/kept'
 
 /** Proves on request that nothing in the cluster was sold twice, lost, or miscounted. */
-export interface IntegrityCheck extends Told<IntegrityCheckState> {
+export interface IntegrityCheck extends ObservableState<IntegrityCheckState> {
   /** Begins a proof, unless one is under way. */
   begin(): void
   /** Cancels the running proof. The last result stays. */
@@ -19,7 +19,7 @@ export function createIntegrityCheck(options: {
   /** How the cluster is reached now. */
   access(): IntegrityCheckPlan
   /** The last result. */
-  kept: Kept<IntegrityCheckResult>
+  kept: PersistedValue<IntegrityCheckResult>
   log: Log
 }): IntegrityCheck {
   const { access, kept, log } = options
@@ -44,7 +44,7 @@ export function createIntegrityCheck(options: {
     await over?.end()
   }
 
-  async function take(message: FromProver): Promise<void> {
+  async function take(message: IntegrityWorkerMessage): Promise<void> {
     if (message.type === 'progress') {
       const { done, total } = message
       set({ ...state(), running: { done, total } })
@@ -61,7 +61,7 @@ export function createIntegrityCheck(options: {
       if (prover) return
       const { result } = state()
       set({ ...(result && { result }), running: { done: 0, total: 0 } })
-      const begun = startProcess<IntegrityCheckPlan, FromProver>({
+      const begun = startProcess<IntegrityCheckPlan, IntegrityWorkerMessage>({
         script: 'prover',
         source: join(import.meta.dirname, '../../../checks/audit'),
         log,

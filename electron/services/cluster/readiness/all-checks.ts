@@ -5,8 +5,8 @@ import type { Computer } from '../../../terminal/computer'
 import { tryDisk } from '../../../terminal/own-disk'
 import type { StatusBoard } from '../../../terminal/status'
 import type { Drawers } from '../../drawers'
-import type { Mail } from '../../mail'
-import type { Paper } from '../../paper'
+import type { MailService } from '../../mail'
+import type { PrintService } from '../../paper'
 import type { ClusterPanel } from '../service'
 import { lookAtAll } from '.'
 import { clusterChecks } from './cluster-checks'
@@ -16,16 +16,16 @@ import { shiftChecks } from './shift-checks'
 import { tillChecks } from './till-checks'
 
 /** The services that the checks ask. */
-export interface Checked {
+export interface ReadinessDependencies {
   drawers: Drawers
-  mail: Mail
-  paper: Paper
+  mail: MailService
+  paper: PrintService
   warehouse: Warehouse
 }
 
 /** Runs every check that must pass before the doors open. */
 export function checkReadiness(
-  terminal: Terminal & Checked & { cluster: ClusterPanel; computer: Computer },
+  terminal: Terminal & ReadinessDependencies & { cluster: ClusterPanel; computer: Computer },
   status: StatusBoard,
 ) {
   const { connection, replica, terminalId, paper, warehouse, cluster, ownDir, clock } = terminal

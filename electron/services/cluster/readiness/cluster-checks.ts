@@ -7,7 +7,7 @@ import { lacksThirdVoter, type VenueComputer } from '#shared/computers/topology'
 import { troubleAt } from '../../../cluster/etcd/health/findings'
 import type { Connection } from '../../../cluster/etcd/model'
 import type { Clock } from '../../../platform/clock'
-import type { Checks, Found } from '.'
+import type { ReadinessChecks, ReadinessResult } from '.'
 
 /** A cashier does not notice a faster confirmation. */
 const slowMs = 250
@@ -24,11 +24,11 @@ export function clusterChecks(options: {
   /** Brings the status up to date with this till's own disk. */
   lookAtDisk?(): Promise<void>
   clock: Clock
-}): Pick<Checks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
+}): Pick<ReadinessChecks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
   const { connection, status, health, clock } = options
   const isStopped = () => stoppedPhases.includes(status().phase)
   /** A manager knows her computers by name, but no nodes: those are only counted. */
-  const aboutNodes = (wrong: readonly { name: string }[]): Found => ({
+  const aboutNodes = (wrong: readonly { name: string }[]): ReadinessResult => ({
     ...about(wrong),
     ...(wrong.some(({ name }) => !options.computers?.some(one => one.name === name)) && { isNameless: true }),
   })
@@ -101,7 +101,7 @@ export function clusterChecks(options: {
 }
 
 /** A warning that names the items in `wrong`, or `ready` if there are none. */
-const about = (wrong: readonly { name: string }[]): Found => ({
+const about = (wrong: readonly { name: string }[]): ReadinessResult => ({
   is: wrong.length > 0 ? 'mind' : 'ready',
   names: wrong.map(({ name }) => name),
 })

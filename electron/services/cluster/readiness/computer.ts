@@ -1,10 +1,10 @@
-import type { Computer } from '#shared/cluster/readiness-contract'
+import type { ComputerReadiness } from '#shared/cluster/readiness-contract'
 import { freeBytes } from '../../../platform/files/free-bytes'
 import { platform } from '../../../platform/os'
 import { diskWanted } from './till-checks'
 
 /** Reads this computer's settings. It needs no special rights, and sends nothing over the network. */
-export async function lookAtComputer(dataDir: string): Promise<Computer> {
+export async function lookAtComputer(dataDir: string): Promise<ComputerReadiness> {
   const [free, isClockSet, firewall, wakeLock] = await Promise.all([
     freeBytes(dataDir),
     platform.checks.isClockSynchronised(),

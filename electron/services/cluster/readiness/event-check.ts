@@ -1,12 +1,12 @@
 import { localAt } from '#shared/base/local-time'
 import { whyNotOnSale } from '#shared/events/event'
 import { type ReplicaState, venueOf } from '../../../data/replica'
-import type { Found } from '.'
+import type { ReadinessResult } from '.'
 
 const dayMs = 24 * 3_600_000
 
 /** Whether every event that begins within a day can be sold; `names` are those that cannot, with their times. */
-export function eventsAhead(state: ReplicaState, nowMs: number): Found {
+export function eventsAhead(state: ReplicaState, nowMs: number): ReadinessResult {
   const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   let figure = 0
   const names: string[] = []

@@ -1,9 +1,9 @@
 import { tillName } from '#shared/backups/awaited'
 import type { MissingSales } from '#shared/backups/lost-sale'
-import type { Checks } from '.'
+import type { ReadinessChecks } from '.'
 
 /** Whether the cluster has everything that was sold, as far as the terminals can say. */
-export function missingChecks(missing: () => MissingSales): Pick<Checks, 'missing' | 'tills'> {
+export function missingChecks(missing: () => MissingSales): Pick<ReadinessChecks, 'missing' | 'tills'> {
   return {
     missing() {
       const { sales, conflicts } = missing()

@@ -1,11 +1,11 @@
 import type { DrawersState } from '#shared/drawers/contract'
 import { isLeftOpen } from '#shared/drawers/shift'
-import type { Checks } from '.'
+import type { ReadinessChecks } from '.'
 
 /** Checks that this till can take cash, and that no tray of an earlier day waits to be counted. */
 export const shiftChecks = (
   drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules' | 'asksPaperOf'>,
-): Pick<Checks, 'shift' | 'unclosed'> => ({
+): Pick<ReadinessChecks, 'shift' | 'unclosed'> => ({
   shift() {
     const { drawers: all, here, today, rules, asksPaperOf } = drawers()
     if (asksPaperOf) return { is: 'not-ready', state: 'numbers' }

@@ -3,7 +3,7 @@ import type { CardDeviceKind } from '#shared/cards/card-device'
 import type { PrinterView } from '#shared/paper/contract'
 import type { WarehouseState } from '#shared/reports/contract'
 import { freeBytes } from '../../../platform/files/free-bytes'
-import type { Checks } from '.'
+import type { ReadinessChecks } from '.'
 
 const gigabyte = 1_000_000_000
 /** An embedded node's data may grow to 4 GB, and a full disk stops it. */
@@ -17,7 +17,7 @@ export function tillChecks(till: {
   cardDevice(): CardDeviceKind | undefined
   /** Undefined until somebody asks for a report: opening the reporting copy is too slow for this check. */
   reports(): WarehouseState | undefined
-}): Pick<Checks, 'disk' | 'printer' | 'cards' | 'reports'> {
+}): Pick<ReadinessChecks, 'disk' | 'printer' | 'cards' | 'reports'> {
   return {
     async disk() {
       const state = await till.diskFault

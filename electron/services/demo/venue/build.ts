@@ -3,14 +3,14 @@ import { allEnglish } from '#shared/base/venue-languages'
 import type { Section, Venue } from '#shared/halls/venue'
 import { targetKey } from '#shared/reports/targets'
 import translatedNames from '../../../../resources/demo/names.json' with { type: 'json' }
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace, releaseFormatVersion, slotPart } from '../../../data/keyspace'
 import { demoCustomers, demoVenue, managersTill } from './content'
 import { buyersAt, customerEntry, drawCustomers } from './customers'
 import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
-import { type Happening, Office, occasionAt } from './office'
+import { type ScheduledDemoAction, Office, occasionAt } from './office'
 import { packageEntries } from './packages'
 import { audienceOf } from './past-sales'
 import { seededRandom } from './random'
@@ -27,7 +27,7 @@ const { venue } = demoVenue
  * stored. The same `seed` (an integer) and `now` (an instant) give the same bytes; `now` decides the dates, `seed` who
  * bought what and when.
  */
-export async function buildDemo({ seed, now }: { seed: number; now: string }): Promise<Entry[]> {
+export async function buildDemo({ seed, now }: { seed: number; now: string }): Promise<BulkEntry[]> {
   const nowMs = Date.parse(now)
   const { calendar, sections, shows: coming, pastShows } = programmeAt(Temporal.Instant.from(now))
   const shows = [...coming, ...pastShows]
@@ -96,7 +96,7 @@ const regulars = [
 ].flatMap(person => [person, person])
 
 /** The staff chose their PINs on the first day. */
-function pinsSet(atMs: number): Happening {
+function pinsSet(atMs: number): ScheduledDemoAction {
   const occasion = occasionAt(managersTill, atMs)
   return {
     at: occasion.at,
@@ -125,7 +125,7 @@ function venueValue(sections: readonly Section[]): Venue {
   }
 }
 
-function settings(shows: readonly Show[]): Entry[] {
+function settings(shows: readonly Show[]): BulkEntry[] {
   const { config } = keyspace
   const eventTypes = [...new Set(shows.map(({ event }) => event.type))].sort()
   const locations = demoVenue.rooms.map(({ name }) => name)
@@ -149,7 +149,7 @@ function settings(shows: readonly Show[]): Entry[] {
   ]
 }
 
-function showEntries({ event, areas, ticketTypes }: Show): Entry[] {
+function showEntries({ event, areas, ticketTypes }: Show): BulkEntry[] {
   const { eventId } = event
   return [
     { key: keyspace.event.key(eventId), value: keyspace.event.encode(event) },
@@ -165,7 +165,7 @@ function showEntries({ event, areas, ticketTypes }: Show): Entry[] {
 }
 
 /** Seats the venue keeps, entered by the manager the moment the show was announced. */
-function houseBlocks({ event, performance, sections }: Show): Happening[] {
+function houseBlocks({ event, performance, sections }: Show): ScheduledDemoAction[] {
   const occasion = occasionAt(managersTill, Date.parse(event.salesFrom ?? event.start))
   return performance.blocks.map(({ section, row, seats, kind, reason }) => ({
     at: occasion.at,
@@ -190,7 +190,7 @@ function houseBlocks({ event, performance, sections }: Show): Happening[] {
 }
 
 /** What the customers follow: evenings they like, and the one they want to hear about before it is gone. */
-function entries(shows: readonly Show[], at: string): Entry[] {
+function entries(shows: readonly Show[], at: string): BulkEntry[] {
   return demoVenue.wishes.flatMap(({ username, productions, notifyAt }) =>
     shows
       .filter(({ production }) => productions.includes(production.id))

@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill'
-import type { When } from './content'
+import type { DemoSchedule } from './content'
 
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const
 
@@ -10,7 +10,7 @@ const stillSoldMinutes = 30
 export interface Calendar {
   /** The day the programme opens, in the venue's zone. */
   readonly firstDay: Temporal.PlainDate
-  instantOf(when: When): Temporal.Instant
+  instantOf(when: DemoSchedule): Temporal.Instant
   /** When the box office opens, `days` after the first day; negative is before it. */
   boxOfficeOpens(days: number): Temporal.Instant
   /** When the box office opened so many days before today, in epoch milliseconds. For 0, that may be still to come. */
@@ -27,7 +27,7 @@ export function programmeCalendar(options: {
   now: Temporal.Instant
   timeZone: string
   opensAt: string
-  whens: readonly When[]
+  whens: readonly DemoSchedule[]
 }): Calendar {
   const { now, timeZone, opensAt, whens } = options
   const today = now.toZonedDateTimeISO(timeZone).toPlainDate()

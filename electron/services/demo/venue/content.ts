@@ -57,7 +57,7 @@ const openArea = z.strictObject({ areaId: id, name: z.string(), capacity: count 
 
 const party = z.strictObject({ weight: count, of: z.array(id).min(1) })
 /** Who comes to the window together: the price types they pay. */
-export type Party = z.infer<typeof party>
+export type DemoParty = z.infer<typeof party>
 
 const venue = z.strictObject({
   venue: z.strictObject({
@@ -118,7 +118,7 @@ const when = z.union([
   }),
 ])
 /** A day counted from the first evening, or the nth such weekday after the second; see `calendar.ts`. */
-export type When = z.infer<typeof when>
+export type DemoSchedule = z.infer<typeof when>
 
 const block = z.strictObject({
   section: id,
@@ -133,7 +133,7 @@ const performance = z.union([
   z.strictObject({ when, sold: share, blocks: z.array(block).default([]) }),
   z.strictObject({ when, left: z.number().int().min(0), blocks: z.array(block).default([]) }),
 ])
-export type Performance = z.infer<typeof performance>
+export type DemoPerformance = z.infer<typeof performance>
 
 const openTicket = z.strictObject({
   type: id,
@@ -158,7 +158,7 @@ const production = z.strictObject({
   tickets: z.array(openTicket).optional(),
   performances: z.array(performance).min(1),
 })
-export type Production = z.infer<typeof production>
+export type DemoProduction = z.infer<typeof production>
 
 const programme = z.strictObject({ productions: z.array(production) })
 const words = z.array(z.string()).min(1)
@@ -201,7 +201,7 @@ export const demoCustomers = customers.parse(customersFile)
 export const demoWeek = week.parse(weekFile)
 
 export type DemoVenue = typeof demoVenue
-export type Till = DemoVenue['tills'][number]
+export type DemoTill = DemoVenue['tills'][number]
 
 /** The till at which the manager works, and does the office's work too. */
 export const managersTill = tillOfManager()
@@ -214,7 +214,7 @@ function userAs(wanted: z.infer<typeof role>) {
   return user
 }
 
-function tillOfManager(): Till {
+function tillOfManager(): DemoTill {
   const till = demoVenue.tills.find(({ seller }) => seller === userAs('manager').username)
   if (!till) throw new Error('resources/demo: no till is run by a manager')
   return till

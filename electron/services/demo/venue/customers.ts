@@ -1,7 +1,7 @@
 import { folded } from '#shared/base/folded'
 import { storedAddress } from '#shared/customers/address'
 import { consentSources, type Profile, purposes } from '#shared/customers/profile'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import { demoCustomers, demoVenue } from './content'
 import type { Random } from './random'
@@ -65,7 +65,7 @@ function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, ran
 }
 
 /** The record of a customer who first came at `since`, and was asked then what the venue may send them. */
-export function customerEntry(customer: Profile, since: string, random: Random): Entry {
+export function customerEntry(customer: Profile, since: string, random: Random): BulkEntry {
   const { email, address, phone } = customer
   const reachedBy = { newsletter: email, post: address, telephone: phone, presenters: email }
   const source = random.pick(consentSources.slice(0, 3))

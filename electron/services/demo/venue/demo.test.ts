@@ -5,17 +5,17 @@ import { type Drawer, safe } from '#shared/drawers/shift'
 import type { Area, Event, TicketType } from '#shared/events/event'
 import type { Section } from '#shared/halls/venue'
 import type { Order } from '#shared/orders/order'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { type AuditRecord, formatVersions, problemWith, type User, versionOf } from '../../../data/keyspace'
 import { buildDemo } from './build'
 
 const friday = '2026-11-20T16:45:00.000Z'
 
-const digestOf = (entries: readonly Entry[]) =>
+const digestOf = (entries: readonly BulkEntry[]) =>
   createHash('sha256').update(JSON.stringify(entries)).digest('hex')
 
 /** What a demo holds, by kind. */
-function opened(entries: readonly Entry[]) {
+function opened(entries: readonly BulkEntry[]) {
   const values = <T>(prefix: string) =>
     entries.filter(({ key }) => key.startsWith(prefix)).map(({ value }) => JSON.parse(value) as T)
   const claimsOf = (eventId: string) =>

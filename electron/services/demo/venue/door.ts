@@ -1,7 +1,7 @@
 import { businessDays, dayText } from '#shared/base/business-day'
 import { listedOrder } from '#shared/door/listed-order'
 import type { Order } from '#shared/orders/order'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import { demoVenue, managersTill } from './content'
 import type { Show } from './shows'
@@ -12,7 +12,7 @@ const absentOneIn = 12
 const doorsOpenForMs = 30 * 60_000
 
 /** The door asks students for their card, and has scanned at the latest of the past performances. */
-export function doorEntries(past: readonly Show[], orders: Iterable<Order>): Entry[] {
+export function doorEntries(past: readonly Show[], orders: Iterable<Order>): BulkEntry[] {
   const question = {
     key: doorQuestion.key('student'),
     value: doorQuestion.encode({ question: 'Student card?' }),

@@ -3,7 +3,7 @@ import { packPlan } from '#shared/halls/packed'
 import { placesOf, seatCountOf } from '#shared/halls/plan'
 import { planFromSections } from '#shared/halls/sections'
 import type { Section } from '#shared/halls/venue'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace, planKey } from '../../../data/keyspace'
 import { demoVenue, managersTill } from './content'
 
@@ -11,7 +11,7 @@ import { demoVenue, managersTill } from './content'
 export const planOfRoom = (hallId: string): PlanVersionId => ({ hallId, layoutId: 'usual', version: 1 })
 
 /** The room with numbered seats as a hall, with the plan that the manager published at `savedAt`. */
-export function hallEntries(sections: readonly Section[], savedAt: string): Entry[] {
+export function hallEntries(sections: readonly Section[], savedAt: string): BulkEntry[] {
   const { hall, plan, planText } = keyspace
   const { layoutName, licensedCapacity, stage } = demoVenue.hall
   const drawn = planFromSections(sections, [stage])

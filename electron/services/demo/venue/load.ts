@@ -1,6 +1,6 @@
 import type { Message } from '#shared/base/message'
 import { coded } from '#shared/languages/coded'
-import { type Entry, sendUntilAnswered, writeAll } from '../../../cluster/etcd/bulk'
+import { type BulkEntry, sendUntilAnswered, writeAll } from '../../../cluster/etcd/bulk'
 import type { Compare, Connection } from '../../../cluster/etcd/model'
 import { get, packed, put, unchanged, valueAt } from '../../../cluster/etcd/txn'
 import { keyspace, passwordMark, prefixEnd, type User } from '../../../data/keyspace'
@@ -55,7 +55,7 @@ export async function loadDemo(options: {
 
   const users = demoUsers()
   const built = await buildDemo({ seed, now: asOf })
-  const isCustomer = ({ key }: Entry) => key.startsWith(keyspace.user.prefix())
+  const isCustomer = ({ key }: BulkEntry) => key.startsWith(keyspace.user.prefix())
   const [customers, entries] = [built.filter(isCustomer), built.filter(entry => !isCustomer(entry))]
   await writeAll({
     connection,

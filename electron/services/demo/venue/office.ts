@@ -1,17 +1,17 @@
 import { businessDays, dayText } from '#shared/base/business-day'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import { turnoverMinor } from '#shared/drawers/figures'
 import type { Movement } from '#shared/drawers/movement'
 import { figuresOf, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
 import type { Posting } from '#shared/drawers/posting'
-import type { Closing, Posted } from '#shared/drawers/report'
+import type { Closing, OrderPosting } from '#shared/drawers/report'
 import type { Drawer } from '#shared/drawers/shift'
 import type { Order } from '#shared/orders/order'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { closingKey, drawerKey, keyspace, movementKey, noSeries, seriesKey } from '../../../data/keyspace'
 import { CashBook } from '../../drawers'
-import { openBooks, orderEntries, orderKey, type TillBooks } from '../../orders'
-import { demoVenue, type Till } from './content'
+import { openBooks, orderEntries, orderKey, type TillAuditChain } from '../../orders'
+import { demoVenue, type DemoTill } from './content'
 import { mapInSlices } from './in-slices'
 
 const { timeZone, businessDayStartsAt, currency } = demoVenue.venue
@@ -21,20 +21,20 @@ const momentOf = businessDays(timeZone, businessDayStartsAt)
 export const dayOf = (at: string): string => dayText(momentOf(Date.parse(at)).day)
 
 /** Where, when and by whom something is done. */
-export interface Occasion {
+export interface DemoStepContext {
   terminalId: string
   at: string
   by: string
 }
 
-export const occasionAt = ({ terminalId, seller }: Till, atMs: number): Occasion => ({
+export const occasionAt = ({ terminalId, seller }: DemoTill, atMs: number): DemoStepContext => ({
   terminalId,
   at: new Date(atMs).toISOString(),
   by: seller,
 })
 
 /** Something that was done in the venue's past. */
-export interface Happening {
+export interface ScheduledDemoAction {
   at: string
   happen(office: Office): void
 }
@@ -42,31 +42,31 @@ export interface Happening {
 /** The box office on paper. Its past happens to it in the order of time, and `entries` is what that has left. */
 export class Office {
   readonly orders = new Map<string, Order>()
-  readonly posted: Posted[] = []
+  readonly posted: OrderPosting[] = []
   readonly movements: Movement[] = []
   readonly closings: Closing[] = []
-  readonly #written: Entry[] = []
+  readonly #written: BulkEntry[] = []
   readonly #books = new Map(demoVenue.tills.map(({ terminalId }) => [terminalId, openBooks(terminalId)]))
   readonly #drawers = new Map<number, Drawer>()
   readonly #series = { ...noSeries }
 
-  booksOf(terminalId: string): TillBooks {
+  booksOf(terminalId: string): TillAuditChain {
     const found = this.#books.get(terminalId)
     if (!found) throw new Error(`resources/demo: there is no till ${terminalId}`)
     return found
   }
 
   /** Adds keys that nothing changes later. */
-  write(...entries: Entry[]): void {
+  write(...entries: BulkEntry[]): void {
     this.#written.push(...entries)
   }
 
-  record({ terminalId, at, by }: Occasion, what: { subject: string; posting?: Posting } & Action): void {
+  record({ terminalId, at, by }: DemoStepContext, what: { subject: string; posting?: Posting } & AuditAction): void {
     this.write(this.booksOf(terminalId).record({ at, actor: by, ...what }))
   }
 
   /** Stores an order after its sale or a step. If a tray is in the till, the money goes into its shift. */
-  recordOrder(occasion: Occasion, change: OrderChange, action: Action): void {
+  recordOrder(occasion: DemoStepContext, change: OrderChange, action: AuditAction): void {
     const { terminalId, by: actor } = occasion
     const { state: sequences } = this.booksOf(terminalId)
     const { orderId, number: orderNumber, status } = change.after
@@ -89,7 +89,7 @@ export class Office {
   }
 
   /** Carries out a step on the drawers, with the cash book that the tills use. */
-  withCash(occasion: Occasion, step: (cash: CashBook) => { drawer: number } & Action): void {
+  withCash(occasion: DemoStepContext, step: (cash: CashBook) => { drawer: number } & AuditAction): void {
     const allSequences = new Map([...this.#books].map(([terminalId, { state }]) => [terminalId, state]))
     const now = { ...occasion, today: dayOf(occasion.at), currency, version: undefined }
     const cash = new CashBook(now, this.#drawers, allSequences, this.#series)
@@ -98,7 +98,7 @@ export class Office {
     this.record(occasion, { subject: drawerKey(drawer), ...action })
   }
 
-  async entries(): Promise<Entry[]> {
+  async entries(): Promise<BulkEntry[]> {
     const { movement, closing, drawer, series } = keyspace
     return [
       ...(await mapInSlices(this.orders.values(), orderEntries)).flat(),

@@ -1,5 +1,5 @@
 import type { Package } from '#shared/seasons/package'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import { demoVenue } from './content'
 
@@ -26,7 +26,7 @@ const packages: Package[] = [
   { ...terms, packageId: 'three', name: 'Pick Three', choose: 3, prices: pricesAt(0.62) },
 ]
 
-export const packageEntries: Entry[] = packages.map(pack => ({
+export const packageEntries: BulkEntry[] = packages.map(pack => ({
   key: keyspace.package.key(pack.packageId),
   value: keyspace.package.encode(pack),
 }))

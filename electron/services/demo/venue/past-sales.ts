@@ -3,17 +3,17 @@ import type { TicketLine } from '#shared/orders/order'
 import { allotNumbers } from './allot'
 import { allotSeats } from './allot-seats'
 import type { Calendar } from './calendar'
-import { demoVenue, type Party } from './content'
+import { demoVenue, type DemoParty } from './content'
 import type { Random } from './random'
 import type { Show } from './shows'
-import type { Visit } from './trade'
+import type { DemoVisit } from './trade'
 
 /** Who has bought for a show. */
-export interface Audience {
+export interface DemoAudience {
   show: Show
-  visits: Visit[]
+  visits: DemoVisit[]
   /** A further visit of a party, which gets places that nobody else has. It is not among `visits`. */
-  oneMore(party: readonly string[], atMs: number): Visit
+  oneMore(party: readonly string[], atMs: number): DemoVisit
 }
 
 const dayMs = 86_400_000
@@ -31,12 +31,12 @@ export function audienceOf(
   show: Show,
   { calendar, nowMs, buyers }: { calendar: Calendar; nowMs: number; buyers: readonly string[] },
   random: Random,
-): Audience {
+): DemoAudience {
   const parties = drawParties(show, random)
   const drawTime = saleTimes(show, calendar, nowMs, random)
   const times = parties.map(drawTime).sort((a, b) => a - b)
   const allot = show.sections.length > 0 ? allotSeats(show, random) : allotNumbers(show, random)
-  const oneMore: Audience['oneMore'] = (party, atMs) => {
+  const oneMore: DemoAudience['oneMore'] = (party, atMs) => {
     const places = allot(party, atMs)
     const lines = places.map(({ ticketType, ...place }, position): TicketLine => {
       const price = ticketType.prices.find(({ priceType }) => priceType === party[position])
@@ -63,7 +63,7 @@ export function audienceOf(
 
 /** Parties that together take as many places as are to be sold. */
 function drawParties({ production, performance, areas }: Show, random: Random): string[][] {
-  const kinds: readonly Party[] = demoVenue.parties[production.parties] ?? []
+  const kinds: readonly DemoParty[] = demoVenue.parties[production.parties] ?? []
   const capacity = areas.reduce((sum, area) => sum + area.capacity, 0)
   const blocked = performance.blocks.reduce((sum, { seats }) => sum + seats.length, 0)
   const target =
@@ -99,7 +99,7 @@ function saleTimes(show: Show, calendar: Calendar, nowMs: number, random: Random
   }
 }
 
-function visitAt(atMs: number, lines: TicketLine[], buyers: readonly string[], random: Random): Visit {
+function visitAt(atMs: number, lines: TicketLine[], buyers: readonly string[], random: Random): DemoVisit {
   const till = random.weighted(demoVenue.tills, candidate => candidate.share)
   const startedMs = atMs - 15_000 - random.below(60_000)
   return {

@@ -5,8 +5,8 @@ import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import { closingHash, closingKey } from '../../../data/keyspace'
 import { type CashBook, handOver, movementDetail } from '../../drawers'
 import type { Calendar } from './calendar'
-import { demoVenue, demoWeek, managersTill, type Till } from './content'
-import { type Happening, type Occasion, type Office, occasionAt } from './office'
+import { demoVenue, demoWeek, managersTill, type DemoTill } from './content'
+import { type ScheduledDemoAction, type DemoStepContext, type Office, occasionAt } from './office'
 import type { Show } from './shows'
 
 const { currency, boxOfficeOpenHours } = demoVenue.venue
@@ -17,9 +17,9 @@ const openMs = boxOfficeOpenHours * 60 * minuteMs
  * A shift at every till on each of the last days, with its movements, its count and its approved Z report. Today's
  * shifts end at `nowMs` at the latest, so that every tray is free and no day is left unfinished.
  */
-export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: number): Happening[] {
-  const happenings: Happening[] = []
-  const plan = (till: Till, atMs: number, step: (office: Office, occasion: Occasion) => void) => {
+export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: number): ScheduledDemoAction[] {
+  const happenings: ScheduledDemoAction[] = []
+  const plan = (till: DemoTill, atMs: number, step: (office: Office, occasion: DemoStepContext) => void) => {
     const occasion = occasionAt(till, Math.min(atMs, nowMs))
     happenings.push({ at: occasion.at, happen: office => step(office, occasion) })
   }
@@ -53,7 +53,7 @@ export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: 
   return happenings
 }
 
-function open(office: Office, occasion: Occasion, drawer: number): void {
+function open(office: Office, occasion: DemoStepContext, drawer: number): void {
   office.withCash(occasion, cash => {
     const floatMinor = demoWeek.float
     const amountMinor = floatMinor - (cash.drawer(drawer).rest[currency] ?? 0)
@@ -70,7 +70,7 @@ function open(office: Office, occasion: Occasion, drawer: number): void {
 
 function move(
   office: Office,
-  occasion: Occasion,
+  occasion: DemoStepContext,
   drawer: number,
   moved: { kind: MadeKind; amountMinor: number; reason: string },
 ): void {
@@ -85,7 +85,7 @@ function move(
 }
 
 /** Everything above the safe's stock goes to the bank, in notes of fifty. */
-function bankTakings(office: Office, occasion: Occasion): void {
+function bankTakings(office: Office, occasion: DemoStepContext): void {
   const ofSafe = office.movements[0]?.to?.number ?? 0
   const heldMinor = office.movements.reduce((sum, movement) => sum + movedInto(ofSafe, movement), 0)
   const amountMinor = Math.floor((heldMinor - demoWeek.safe.stock) / 50_00) * 50_00
@@ -93,7 +93,7 @@ function bankTakings(office: Office, occasion: Occasion): void {
   if (amountMinor > 0) move(office, occasion, safe, { kind: 'bank-bag', amountMinor, reason })
 }
 
-function count(office: Office, occasion: Occasion, drawer: number, differenceMinor: number): void {
+function count(office: Office, occasion: DemoStepContext, drawer: number, differenceMinor: number): void {
   const { terminalId, at, by } = occasion
   office.withCash(occasion, cash => {
     const shift = shiftIn(cash, drawer)
@@ -112,7 +112,7 @@ function count(office: Office, occasion: Occasion, drawer: number, differenceMin
 
 function close(
   office: Office,
-  occasion: Occasion,
+  occasion: DemoStepContext,
   drawer: number,
   { shows, note }: { shows: readonly Show[]; note: string | undefined },
 ): void {
@@ -140,7 +140,7 @@ function close(
   })
 }
 
-function approveAll(office: Office, occasion: Occasion): void {
+function approveAll(office: Office, occasion: DemoStepContext): void {
   for (const closing of office.closings.filter(({ approved }) => !approved)) {
     const { shift, z } = closing
     closing.approved = { at: occasion.at, by: occasion.by }

@@ -7,16 +7,16 @@ import {
   demoProductions,
   demoVenue,
   lastSeason,
-  type Performance,
-  type Production,
+  type DemoPerformance,
+  type DemoProduction,
 } from './content'
 import { planOfRoom } from './halls'
 import { hallSections } from './seating'
 
 /** One evening of the programme, with everything that is sold for it. */
 export interface Show {
-  production: Production
-  performance: Performance
+  production: DemoProduction
+  performance: DemoPerformance
   event: Event
   areas: Area[]
   ticketTypes: TicketType[]
@@ -35,13 +35,13 @@ export function programmeAt(now: Temporal.Instant): {
   const whens = demoProductions.flatMap(({ performances }) => performances.map(({ when }) => when))
   const calendar = programmeCalendar({ now, timeZone, opensAt: boxOfficeOpensAt, whens })
   const sections = hallSections(demoVenue)
-  const showsOf = (productions: readonly Production[]) => programmeShows(productions, calendar, sections)
+  const showsOf = (productions: readonly DemoProduction[]) => programmeShows(productions, calendar, sections)
   return { calendar, sections, shows: showsOf(demoProductions), pastShows: showsOf(lastSeason) }
 }
 
 /** Productions as events. A production that is shown once has its own id as the event's. */
 function programmeShows(
-  productions: readonly Production[],
+  productions: readonly DemoProduction[],
   calendar: Calendar,
   hall: readonly Section[],
 ): Show[] {
@@ -81,7 +81,7 @@ function programmeShows(
 }
 
 /** When each performance is: which weekday comes first depends on today, but the first night is always the first. */
-function runOf({ performances }: Production, calendar: Calendar) {
+function runOf({ performances }: DemoProduction, calendar: Calendar) {
   const starts = performances
     .map(({ when }) => calendar.instantOf(when))
     .sort((a, b) => a.epochMilliseconds - b.epochMilliseconds)
@@ -122,7 +122,7 @@ function openAreas(
   return areas.map(area => ({ kind: 'general-admission', eventId, ...area }))
 }
 
-function ticketTypes(eventId: string, production: Production, calendar: Calendar): TicketType[] {
+function ticketTypes(eventId: string, production: DemoProduction, calendar: Calendar): TicketType[] {
   if (production.tickets)
     return production.tickets.map(({ type, name, note, area, prices, endedDaysAgo }, rank) => ({
       eventId,

@@ -1,21 +1,21 @@
 import { v7 } from 'uuid'
 import { likelyTenders } from '#shared/base/money'
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withLinesInstead } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { keyspace } from '../../../data/keyspace'
-import { actionOf, type Making, numbered, placeOf, saleDetail, type Tender } from '../../selling'
-import { demoVenue, type Till } from './content'
-import { type Happening, type Occasion, type Office, occasionAt } from './office'
+import { actionOf, type Making, numbered, placeOf, saleDetail, type CollectionTender } from '../../selling'
+import { demoVenue, type DemoTill } from './content'
+import { type ScheduledDemoAction, type DemoStepContext, type Office, occasionAt } from './office'
 import type { Random } from './random'
 
 const { currency } = demoVenue.venue
 
 /** Somebody at a window of the box office, and what they take away. */
-export interface Visit {
+export interface DemoVisit {
   orderId: string
-  till: Till
+  till: DemoTill
   startedMs: number
   atMs: number
   buyer: string | undefined
@@ -32,7 +32,7 @@ export interface Visit {
 }
 
 /** The visit as an order, made and numbered as a till makes it. */
-export function sale(visit: Visit): Happening {
+export function sale(visit: DemoVisit): ScheduledDemoAction {
   const { orderId, till, startedMs, atMs, buyer, lines, discounts, reserves } = visit
   const occasion = occasionAt(till, atMs)
   const { terminalId, at, by: seller } = occasion
@@ -59,7 +59,7 @@ export function sale(visit: Visit): Happening {
 }
 
 /** A till records that tickets are given away before it sells them. */
-function recordComps(office: Office, occasion: Occasion, { orderId, lines }: Visit): void {
+function recordComps(office: Office, occasion: DemoStepContext, { orderId, lines }: DemoVisit): void {
   const given = lines.flatMap(({ repriced }) => repriced ?? [])
   if (!given[0]) return
   const { reason, approvedBy } = given[0]
@@ -80,7 +80,7 @@ function recordComps(office: Office, occasion: Occasion, { orderId, lines }: Vis
   })
 }
 
-function tenderOf({ pays, lines, discounts }: Visit): Tender {
+function tenderOf({ pays, lines, discounts }: DemoVisit): CollectionTender {
   const amountMinor = owedMinor({ lines, discounts, fees: [] })
   if (pays.method === 'card') return { ...pays, amountMinor }
   const sums = [amountMinor, ...likelyTenders(amountMinor, currency)]
@@ -89,15 +89,15 @@ function tenderOf({ pays, lines, discounts }: Visit): Tender {
 }
 
 /** A later step on an order: where and when it is made. */
-interface Step {
+interface DemoOrderStep {
   orderId: string
-  till: Till
+  till: DemoTill
   atMs: number
   random: Random
 }
 
 /** All tickets of an order come back, and the money goes the way it came. */
-export const refund = (step: Step, reason: string): Happening =>
+export const refund = (step: DemoOrderStep, reason: string): ScheduledDemoAction =>
   stepOn(step, (order, { operationId, at, by, terminalId }, office) => {
     const { totalMinor: amountMinor, lines, payments } = order
     const method = payments[0]?.method ?? 'cash'
@@ -111,7 +111,7 @@ export const refund = (step: Step, reason: string): Happening =>
   })
 
 /** All tickets of an order are exchanged for others that cost the same. */
-export const exchange = (step: Step, instead: TicketLine[]): Happening =>
+export const exchange = (step: DemoOrderStep, instead: TicketLine[]): ScheduledDemoAction =>
   stepOn(step, (order, { operationId, at, by }) => {
     const { number, lines: from } = order
     const exchanges = [{ operationId, from, to: instead.map(placeOf), differenceMinor: 0, at, by }]
@@ -122,13 +122,13 @@ export const exchange = (step: Step, instead: TicketLine[]): Happening =>
     }
   })
 
-type Plan = (
+type DemoStepPlanner = (
   order: Order,
-  occasion: Occasion & { operationId: string },
+  occasion: DemoStepContext & { operationId: string },
   office: Office,
-) => { order: Order } & Action
+) => { order: Order } & AuditAction
 
-function stepOn({ orderId, till, atMs, random }: Step, plan: Plan): Happening {
+function stepOn({ orderId, till, atMs, random }: DemoOrderStep, plan: DemoStepPlanner): ScheduledDemoAction {
   const occasion = occasionAt(till, atMs)
   const operationId = v7({ msecs: atMs, random: random.bytes(16) })
   return {

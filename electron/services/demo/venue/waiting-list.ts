@@ -1,12 +1,12 @@
 import type { Profile } from '#shared/customers/profile'
-import type { Entry } from '../../../cluster/etcd/bulk'
+import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 
 /** The evening that is sold out. */
 const eventId = 'declan-roche'
 const parties = [2, 4, 1]
 
-export const waitingList = (customers: readonly Profile[], at: string): Entry[] =>
+export const waitingList = (customers: readonly Profile[], at: string): BulkEntry[] =>
   customers
     .filter(({ phone }) => phone)
     .slice(-parties.length)

@@ -3,17 +3,17 @@ import type { TicketLine } from '#shared/orders/order'
 import { keyspace } from '../../../data/keyspace'
 import type { Calendar } from './calendar'
 import { demoVenue, demoWeek, managersTill } from './content'
-import { type Happening, occasionAt } from './office'
-import type { Audience } from './past-sales'
+import { type ScheduledDemoAction, occasionAt } from './office'
+import type { DemoAudience } from './past-sales'
 import type { Random } from './random'
-import { exchange, refund, type Visit } from './trade'
+import { exchange, refund, type DemoVisit } from './trade'
 
 const hourMs = 3_600_000
 /** Of the last week's sales, one in so many uses the voucher. */
 const oneInWithVoucher = 23
 
 interface Week {
-  audiences: ReadonlyMap<string, Audience>
+  audiences: ReadonlyMap<string, DemoAudience>
   calendar: Calendar
   nowMs: number
   random: Random
@@ -24,7 +24,7 @@ interface Week {
  * It changes the audiences' visits. In the end the same places are taken as without it. Nobody buys goods: they would
  * raise the venue's level, and older tills could no longer join.
  */
-export function lastWeeksTrade(week: Week): Happening[] {
+export function lastWeeksTrade(week: Week): ScheduledDemoAction[] {
   const fromMs = week.calendar.openedDaysAgo(demoWeek.days)
   const steps = [refunded(week), exchanged(week)]
   reserve(week)
@@ -37,7 +37,7 @@ export function lastWeeksTrade(week: Week): Happening[] {
   return [...steps, voucher, giftCardsIssued(fromMs - hourMs)]
 }
 
-function audienceOf({ audiences }: Week, eventId: string): Audience {
+function audienceOf({ audiences }: Week, eventId: string): DemoAudience {
   const found = audiences.get(eventId)
   if (!found) throw new Error(`resources/demo: there is no performance ${eventId}`)
   return found
@@ -81,7 +81,7 @@ function invite(week: Week): void {
     }
 }
 
-function refunded(week: Week): Happening {
+function refunded(week: Week): ScheduledDemoAction {
   const { calendar, random } = week
   const { eventId, buyer, soldDaysAgo, daysAgo, reason } = demoWeek.refund
   const audience = audienceOf(week, eventId)
@@ -95,7 +95,7 @@ function refunded(week: Week): Happening {
 }
 
 /** A party of one night had first bought places for another night of the same production. */
-function exchanged(week: Week): Happening {
+function exchanged(week: Week): ScheduledDemoAction {
   const { calendar, random } = week
   const { from, to, buyer, daysAgo } = demoWeek.exchange
   const atMs = calendar.openedDaysAgo(daysAgo) + 5 * hourMs
@@ -110,7 +110,7 @@ function exchanged(week: Week): Happening {
   return exchange({ orderId: made.orderId, till: made.till, atMs, random }, instead)
 }
 
-function voucherGiven({ random }: Week, visits: readonly Visit[], atMs: number): Happening {
+function voucherGiven({ random }: Week, visits: readonly DemoVisit[], atMs: number): ScheduledDemoAction {
   const { code, name, percent } = demoWeek.voucher
   const settings = { name, discount: { kind: 'percentage', basisPoints: percent * 100 } } as const
   const users = visits.filter(() => random.below(oneInWithVoucher) === 0)
@@ -128,7 +128,7 @@ function voucherGiven({ random }: Week, visits: readonly Visit[], atMs: number):
   }
 }
 
-function giftCardsIssued(atMs: number): Happening {
+function giftCardsIssued(atMs: number): ScheduledDemoAction {
   const { currency } = demoVenue.venue
   const occasion = occasionAt(managersTill, atMs)
   return {

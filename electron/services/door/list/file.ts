@@ -4,7 +4,7 @@ import { writeWhole } from '../../../platform/files/write-whole'
 import type { Log } from '../../../platform/logging/log'
 import type { DoorList, ListedEntry } from '.'
 
-interface Line {
+interface DoorListLine {
   head?: Pick<DoorList, 'house' | 'whole' | 'aheadMs'>
   orders?: ListedOrder[]
   entries?: [string, ListedEntry][]
@@ -14,7 +14,7 @@ interface Line {
 const inLine = 200
 
 export async function readList(path: string, list: DoorList, log: Log): Promise<void> {
-  for await (const { head, orders = [], entries = [] } of linesOf<Line>(path, log)) {
+  for await (const { head, orders = [], entries = [] } of linesOf<DoorListLine>(path, log)) {
     if (head) Object.assign(list, head).setHouse(head.house)
     for (const order of orders) list.takeOrder(order)
     for (const [key, entry] of entries) list.entries.set(key, entry)
@@ -24,7 +24,7 @@ export async function readList(path: string, list: DoorList, log: Log): Promise<
 export function writeList(path: string, list: DoorList): Promise<void> {
   const { house: venue, whole, aheadMs } = list
   const [orders, entries] = [[...list.orders.values()], [...list.entries]]
-  const bytes = (line: Line) => Buffer.from(`${JSON.stringify({ v: 1, ...line })}\n`)
+  const bytes = (line: DoorListLine) => Buffer.from(`${JSON.stringify({ v: 1, ...line })}\n`)
   async function* lines() {
     yield bytes({ head: { house: venue, whole, aheadMs } })
     while (orders.length > 0) yield bytes({ orders: orders.splice(0, inLine) })

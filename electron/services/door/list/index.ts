@@ -6,7 +6,7 @@ import { isListed } from '#shared/events/event'
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import type { Clock } from '../../../platform/clock'
-import { type DoorVenue, noVenue, type Performance } from './venue'
+import { type DoorVenue, noVenue, type DoorPerformance } from './venue'
 
 export interface ListedEntry {
   passages: Passage[]
@@ -16,7 +16,7 @@ export interface ListedEntry {
 /** No result depends on a clock that is off by less. */
 export const clockSlackMs = 2 * 3_600_000
 
-const isOn = ({ start, end = start }: Performance, nowMs: number) =>
+const isOn = ({ start, end = start }: DoorPerformance, nowMs: number) =>
   Date.parse(start) - 2 * clockSlackMs <= nowMs && nowMs <= Date.parse(end) + clockSlackMs
 
 /** All that a door decides by: the tickets of today and tomorrow, and who is in. */
@@ -77,7 +77,7 @@ export class DoorList {
   })
 
   /** The performances that a door can be opened for. One that was postponed today may still have guests to let out. */
-  near(): Performance[] {
+  near(): DoorPerformance[] {
     const [today, now] = [this.today(), this.now()]
     return this.house.performances.filter(
       performance =>
@@ -86,7 +86,7 @@ export class DoorList {
   }
 
   /** Those that should have been today. Their guests may still come to the door. */
-  calledOff(): Performance[] {
+  calledOff(): DoorPerformance[] {
     const [today, ofToday] = [this.today(), this.admitting(undefined)]
     return this.house.performances.filter(performance =>
       ofToday.includes(performance)
@@ -96,7 +96,7 @@ export class DoorList {
   }
 
   /** The chosen performance, or else all of today. */
-  admitting(eventId: string | undefined): Performance[] {
+  admitting(eventId: string | undefined): DoorPerformance[] {
     const [today, now] = [this.today(), this.now()]
     return this.house.performances.filter(performance =>
       eventId
@@ -106,20 +106,20 @@ export class DoorList {
   }
 
   /** Those whose guests may be in the house: the ones that a door admits to, and those that were called off today. */
-  hosting(eventId: string | undefined): Performance[] {
+  hosting(eventId: string | undefined): DoorPerformance[] {
     const calledOff = this.calledOff().filter(cancellation => !eventId || cancellation.eventId === eventId)
     return [...new Set([...this.admitting(eventId), ...calledOff])]
   }
 
   /** Whether it should have been today, and has gone to a later day. */
-  private hasLeftToday = (performance: Performance): boolean =>
+  private hasLeftToday = (performance: DoorPerformance): boolean =>
     performance.oldDay === this.today() && this.today() < performance.firstDay && !isOn(performance, this.now())
 
   /** Whether its guests are being sent home. */
-  isOff = (performance: Performance): boolean => performance.isCancelled || this.hasLeftToday(performance)
+  isOff = (performance: DoorPerformance): boolean => performance.isCancelled || this.hasLeftToday(performance)
 
   /** The day on which those came in who are in the venue now. */
-  nightOf = (performance: Performance, ticketType?: string): string =>
+  nightOf = (performance: DoorPerformance, ticketType?: string): string =>
     this.hasLeftToday(performance) ? dayText(this.today()) : this.dayOf(performance, ticketType).day
 
   /** The blank whose guest the order stands for. A clash passes its guest on to the order that gives them a place. */
@@ -141,7 +141,7 @@ export class DoorList {
   }
 
   /** Whether the order is a blank whose guest came in without a scan, on that day. */
-  cameUnscanned(order: ListedOrder, performance: Performance): boolean {
+  cameUnscanned(order: ListedOrder, performance: DoorPerformance): boolean {
     const manualTicket = this.blankOf(order)
     if (!manualTicket?.isInUse || manualTicket.eventId !== performance.eventId) return false
     const day = this.hasLeftToday(performance) ? this.today() : this.dayAt(performance.start)
@@ -149,11 +149,11 @@ export class DoorList {
   }
 
   /** A postponed performance admits nobody before its new day, so that no ticket is used up on the old one. */
-  awaitsNewDate = (performance: Performance): boolean =>
+  awaitsNewDate = (performance: DoorPerformance): boolean =>
     performance.isPostponed && !performance.isCancelled && this.today() < performance.firstDay && !isOn(performance, this.now())
 
   /** A blank counts as in on the day that it was sold for. On a new date its guest has yet to come. */
-  needsNoScan(order: ListedOrder, { eventId, start }: Pick<Performance, 'eventId' | 'start'>): boolean {
+  needsNoScan(order: ListedOrder, { eventId, start }: Pick<DoorPerformance, 'eventId' | 'start'>): boolean {
     const manualTicket = this.blankOf(order)
     return (
       manualTicket?.eventId === eventId && this.dayAt(manualTicket.soldFor ?? start) === this.dayAt(start)
@@ -161,7 +161,7 @@ export class DoorList {
   }
 
   /** Whether an entry is of the performance as it is dated now, and not of a night that was given up. */
-  isEntryOf(key: string, { eventId, start }: Pick<Performance, 'eventId' | 'start'>): boolean {
+  isEntryOf(key: string, { eventId, start }: Pick<DoorPerformance, 'eventId' | 'start'>): boolean {
     const [of, day = ''] = keyspace.entry.parts(key) ?? []
     return of === eventId && dayNumber(day) >= this.dayAt(start)
   }
@@ -169,7 +169,7 @@ export class DoorList {
   private dayAt = (at: string): number => this.momentOf(Date.parse(at)).day
 
   /** The day on which a ticket counts now. For a single performance that is its own, whatever the clock says. */
-  dayOf({ firstDay, lastDay, passes }: Performance, ticketType?: string): { day: string; isValid: boolean } {
+  dayOf({ firstDay, lastDay, passes }: DoorPerformance, ticketType?: string): { day: string; isValid: boolean } {
     const within = (shiftMs: number) => Math.min(lastDay, Math.max(firstDay, this.today(shiftMs)))
     const days = firstDay < lastDay ? passes.find(pass => pass.ticketType === ticketType)?.days : undefined
     const valid = days && [0, -clockSlackMs, clockSlackMs].map(within).find(day => days.includes(day))

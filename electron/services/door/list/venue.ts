@@ -5,7 +5,7 @@ import { type EventInventory, keptOf, type ReplicaState, venueOf } from '../../.
 import type { TicketKey } from '../../codes'
 
 /** Days are business days, counted from 1970. */
-export interface Performance extends Pick<Event, 'eventId' | 'name' | 'start' | 'end' | 'salesUntil'> {
+export interface DoorPerformance extends Pick<Event, 'eventId' | 'name' | 'start' | 'end' | 'salesUntil'> {
   firstDay: number
   lastDay: number
   isCancelled: boolean
@@ -24,7 +24,7 @@ export interface DoorVenue {
   timeZone: string
   dayStartsAt: string
   tills: { terminalId: string; name: string; keys: TicketKey[] }[]
-  performances: Performance[]
+  performances: DoorPerformance[]
   questions: { priceType: string; question: string }[]
 }
 
@@ -46,7 +46,7 @@ export function doorVenueOf(state: ReplicaState, terminalId: string, nowMs: numb
   const [momentOf, onCalendar] = [businessDays(timeZone, dayStartsAt), businessDays(timeZone, '00:00')]
   const { reentry, doorQuestion } = keyspace
 
-  function performanceOf({ event, ticketTypes }: EventInventory): Performance[] {
+  function performanceOf({ event, ticketTypes }: EventInventory): DoorPerformance[] {
     if (!event || event.value.status === 'draft' || !isListed(event.value, nowMs - namedForMs)) return []
     const { eventId, name, start, end, salesUntil, status, postponement, rescheduled } = event.value
     const passes = [...ticketTypes.values()].flatMap(({ value: { type, validOn } }) =>

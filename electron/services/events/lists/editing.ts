@@ -7,7 +7,7 @@ import {
   keyOfEntry,
   type ListChange,
   type ListEntry,
-  type ListName,
+  type VenueListName,
 } from '#shared/events/venue-lists'
 import type { Compare } from '../../../cluster/etcd/model'
 import { formatVersions, keyspace, prefixEnd } from '../../../data/keyspace'
@@ -75,7 +75,7 @@ async function rename(
   options: MakingOptions,
   by: Actor,
   { event, types }: KnownEvent,
-  { list, seen, name }: { list: ListName; seen: ListEntry; name: string },
+  { list, seen, name }: { list: VenueListName; seen: ListEntry; name: string },
 ): Promise<void> {
   const { eventId } = event
   if (list === 'eventTypes' && event.type === seen.name)

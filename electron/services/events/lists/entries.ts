@@ -1,5 +1,5 @@
 import type { UsedEntry } from '#shared/events/lists-contract'
-import { keyOfEntry, type ListEntry, type ListName } from '#shared/events/venue-lists'
+import { keyOfEntry, type ListEntry, type VenueListName } from '#shared/events/venue-lists'
 import { newIdFor } from '#shared/halls/ids'
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
@@ -8,7 +8,7 @@ import { firstNames } from '../../settings'
 import { type KnownEvent, knownEvents, openEvents } from '../known-events'
 
 /** The stored value of any list: event types and locations are names, the others are types with an id. */
-interface StoredList {
+interface StoredVenueList {
   names?: string[]
   /** The locations that say where they are. */
   places?: ListEntry[] | undefined
@@ -16,15 +16,15 @@ interface StoredList {
 }
 
 /** A list's setting. Its schema checks each value that is read or written. */
-export const listSetting = (list: ListName) =>
-  keyspace.config[list] as { key(): string; edit(kv: KeyValue): StoredList; encode(value: unknown): string }
+export const listSetting = (list: VenueListName) =>
+  keyspace.config[list] as { key(): string; edit(kv: KeyValue): StoredVenueList; encode(value: unknown): string }
 
 /** `stored` with these entries. */
 export function withEntries(
-  list: ListName,
-  stored: StoredList | undefined,
+  list: VenueListName,
+  stored: StoredVenueList | undefined,
   entries: ListEntry[],
-): StoredList {
+): StoredVenueList {
   if (list === 'priceTypes') return { ...stored, types: entries }
   if (list === 'ticketTypes')
     return { ...stored, types: entries.map(one => ({ type: newIdFor(one.name), ...one })) }
@@ -32,7 +32,7 @@ export function withEntries(
   return { ...stored, names: entries.map(({ name }) => name), places: places.length > 0 ? places : undefined }
 }
 
-const usedBy: Record<ListName, (known: KnownEvent) => ListEntry[]> = {
+const usedBy: Record<VenueListName, (known: KnownEvent) => ListEntry[]> = {
   priceTypes: ({ types }) => types.flatMap(({ prices }) => prices.map(({ priceMinor: _, ...kind }) => kind)),
   ticketTypes: ({ types }) => types.map(({ name }) => ({ name })),
   eventTypes: ({ event }) => [{ name: event.type }],
@@ -52,9 +52,9 @@ export function distinct(entries: readonly ListEntry[]): ListEntry[] {
  */
 export function entriesOf(
   state: ReplicaState,
-  list: ListName,
+  list: VenueListName,
   nowMs: number,
-  stored: StoredList | undefined = settingOf(state, list),
+  stored: StoredVenueList | undefined = settingOf(state, list),
 ): ListEntry[] {
   const named = (name: string) => stored?.places?.find(place => place.name === name) ?? { name }
   const listed = stored?.types ?? stored?.names?.map(named) ?? []
@@ -70,7 +70,7 @@ const usualPriceTypes = (state: ReplicaState): ListEntry[] =>
   }))
 
 /** How many events that are not over use each entry of a list, by its key. */
-export function usesOf(state: ReplicaState, list: ListName, nowMs: number): Map<string, number> {
+export function usesOf(state: ReplicaState, list: VenueListName, nowMs: number): Map<string, number> {
   const uses = new Map<string, number>()
   for (const known of openEvents(state, nowMs))
     for (const key of new Set(usedBy[list](known).map(keyOfEntry))) uses.set(key, (uses.get(key) ?? 0) + 1)
@@ -78,8 +78,8 @@ export function usesOf(state: ReplicaState, list: ListName, nowMs: number): Map<
 }
 
 /** All lists of the venue. */
-export function venueLists(state: ReplicaState, nowMs: number): Record<ListName, UsedEntry[]> {
-  const of = (list: ListName) => {
+export function venueLists(state: ReplicaState, nowMs: number): Record<VenueListName, UsedEntry[]> {
+  const of = (list: VenueListName) => {
     const uses = usesOf(state, list, nowMs)
     return entriesOf(state, list, nowMs).map(entry => ({
       ...entry,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { venueListsContract } from '#shared/events/lists-contract'
-import type { ListChange, ListName } from '#shared/events/venue-lists'
+import type { ListChange, VenueListName } from '#shared/events/venue-lists'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put } from '../../../cluster/etcd/txn'
 import { formatVersions, keyspace } from '../../../data/keyspace'
@@ -17,9 +17,9 @@ const { config } = keyspace
 const student = { priceType: 'student', name: 'Student' }
 const ofHall = { eventId: smallVenue.eventId, type: smallVenue.hall.ticketType }
 
-const edit = (till: TestTerminal, list: ListName, change: ListChange) =>
+const edit = (till: TestTerminal, list: VenueListName, change: ListChange) =>
   till.events.editList(by, { list, change })
-const namesIn = (till: TestTerminal, list: ListName) =>
+const namesIn = (till: TestTerminal, list: VenueListName) =>
   venueLists(till.replica.state, Date.now())[list].map(({ name }) => name)
 const storedPriceTypes = async () =>
   (await venue.all(config.priceTypes.key())).flatMap(kv => config.priceTypes.read(kv).types)
@@ -55,7 +55,7 @@ describe('the lists of a venue', () => {
 
   it('row 18: each list can be edited, and gives a new name to the events that use the old one', async () => {
     await using till = await venue.start()
-    const rename = (list: ListName, from: string, name: string, id = {}) =>
+    const rename = (list: VenueListName, from: string, name: string, id = {}) =>
       edit(till, list, { kind: 'edit', seen: { ...id, name: from }, wanted: { ...id, name } })
     await rename('eventTypes', 'Concert', 'Chamber music')
     await rename('locations', 'Hall', 'Great Hall')
@@ -104,7 +104,7 @@ describe('the lists of a venue', () => {
     expect((await venue.all('ticket:play:')).map(keyspace.ticketType.read)).toMatchObject([{ prices }])
   })
 
-  it.each<[ListName, object]>([
+  it.each<[VenueListName, object]>([
     ['locations', { name: ' ' }],
     ['eventTypes', { name: 'n'.repeat(61) }],
     ['priceTypes', { name: 'Student' }],

@@ -2,10 +2,10 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { indexOf, type OldEvent, oldDate, oldEventsOf } from './events'
 import { groupsOf } from './groups'
-import type { Stored } from './stored'
+import type { ExportSnapshot } from './stored'
 
 /** The venue in TickETCD's shape. */
-export function aggregatesOf(stored: Stored) {
+export function aggregatesOf(stored: ExportSnapshot) {
   const aggregates = new Map<string, unknown>()
   const append = (key: string, item: unknown) => {
     if (!(aggregates.get(key) as unknown[] | undefined)?.push(item)) aggregates.set(key, [item])
@@ -48,7 +48,7 @@ export function aggregatesOf(stored: Stored) {
 }
 
 /** Customers who were not erased. @returns their names in the file, by username */
-function addUsers({ users }: Stored, aggregates: Map<string, unknown>): Map<string, string> {
+function addUsers({ users }: ExportSnapshot, aggregates: Map<string, unknown>): Map<string, string> {
   const oldNames = new Map<string, string>()
   for (const { username, name, email = '', role, erasedAt, imported } of users) {
     if (role !== 'customer' || erasedAt) continue

@@ -6,7 +6,7 @@ import { dateIn } from '../file/dates'
 import { eventIdOf } from '../file/ids'
 import { listKeys } from '../file/shapes'
 import { groupsOf } from './groups'
-import type { Stored } from './stored'
+import type { ExportSnapshot } from './stored'
 
 /** An event as TickETCD has it. `tickets` is by the venue's id of each type. */
 export interface OldEvent {
@@ -26,7 +26,7 @@ export const oldDate = (instant: string, timeZone: string): string =>
   localAt(Date.parse(instant), timeZone).replace('T', ' ')
 
 /** The events that are or were on sale, by the venue's id. */
-export function oldEventsOf(stored: Stored): Map<string, OldEvent> {
+export function oldEventsOf(stored: ExportSnapshot): Map<string, OldEvent> {
   const typesOf = groupsOf(stored.ticketTypes, type => type.eventId)
   const areasOf = groupsOf(stored.areas, area => area.eventId)
   const soldOf = groupsOf(stored.orders.flatMap(keptLines), line => `${line.eventId} ${line.ticketType}`)
@@ -53,7 +53,7 @@ export function oldEventsOf(stored: Stored): Map<string, OldEvent> {
 }
 
 /** A date keeps its spelling until the event is moved. */
-function dateOf({ start, imported }: Event, { timeZone, importZones }: Stored): string {
+function dateOf({ start, imported }: Event, { timeZone, importZones }: ExportSnapshot): string {
   const readings = (date: string) =>
     importZones.flatMap(zone => [
       dateIn(date, zone),
@@ -64,7 +64,7 @@ function dateOf({ start, imported }: Event, { timeZone, importZones }: Stored): 
   return isKept ? imported.date : oldDate(start, timeZone)
 }
 
-function placesOf({ sells }: TicketType, areas: readonly Area[], { sections }: Stored): number {
+function placesOf({ sells }: TicketType, areas: readonly Area[], { sections }: ExportSnapshot): number {
   const inArea = (area: Area) => {
     if (sells.by === 'area') return area.areaId === sells.areaId ? placeCount(area) : 0
     if (area.kind !== 'seated') return 0
@@ -76,7 +76,7 @@ function placesOf({ sells }: TicketType, areas: readonly Area[], { sections }: S
 }
 
 /** TickETCD's static lists and its inverted index, in which every listed type and location has a key. */
-export function* indexOf(events: readonly OldEvent[], { lists }: Stored): Generator<[string, string[]]> {
+export function* indexOf(events: readonly OldEvent[], { lists }: ExportSnapshot): Generator<[string, string[]]> {
   const names = new Map(lists)
   const listed = (key: string, used: string[]) => [...new Set([...(names.get(key) ?? []), ...used])]
   const words = events.flatMap(({ id, value: { name, description, location } }) =>

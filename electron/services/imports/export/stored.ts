@@ -9,24 +9,24 @@ import { allOrders } from '../../orders'
 import { listKeys } from '../file/shapes'
 import { readVenueState } from '../venue/terms'
 
-interface Kind<Value> {
+interface ExportDecoder<Value> {
   prefix(): string
   parts(key: string): string[] | undefined
   decode(text: string): Decoded<Value>
 }
 
-export type Stored = Awaited<ReturnType<typeof storedNow>>
+export type ExportSnapshot = Awaited<ReturnType<typeof storedNow>>
 
 /** What an export is made from, at one revision. It leaves out what cannot be read: the audit reports that. */
 export async function storedNow(connection: Connection, log: Log) {
   const state = await readVenueState(connection, log)
   const { revision } = await connection.range('', '\0', { limit: 1 })
-  const keyed = async <Value>(kind: Kind<Value>) =>
+  const keyed = async <Value>(kind: ExportDecoder<Value>) =>
     (await allUnder(connection, kind.prefix(), { revision })).flatMap(({ key, value }) => {
       const decoded = kind.decode(value)
       return decoded.ok ? [{ parts: kind.parts(key) ?? [], value: decoded.value }] : []
     })
-  const values = async <Value>(kind: Kind<Value>) => (await keyed(kind)).map(({ value }) => value)
+  const values = async <Value>(kind: ExportDecoder<Value>) => (await keyed(kind)).map(({ value }) => value)
   const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   const orders: Order[] = []
   for await (const { order } of allOrders(connection, { revision }))

@@ -6,7 +6,7 @@ const clock =
   /^(?:,?\s+|T)(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>[0-5]\d)(?:\.\d+)?)?\s*(?:(?<half>[ap])\.?m\.?)?\s*(?<zone>Z|UTC|[+-]\d\d:?\d\d)?$/i
 
 /** What a date of the file means. Without a time it is noon, which is that business day in every venue. */
-export interface Dated {
+export interface ParsedDate {
   atMs: number
   hasTime: boolean
 }
@@ -49,7 +49,7 @@ const inDigits = (text: string) =>
  * except with slashes and AM or PM, or where the file's `order` says otherwise.
  * @returns undefined for a date that does not exist, or that can mean two days, such as `04/05/2024`
  */
-export function dateIn(text: string, timeZone: string, order: SlashOrder = 'day'): Dated | undefined {
+export function dateIn(text: string, timeZone: string, order: SlashOrder = 'day'): ParsedDate | undefined {
   const trimmed = inDigits(text.trim())
   const date = yearFirst.exec(trimmed) ?? yearLast.exec(trimmed)
   const rest = trimmed.slice(date?.[0].length)

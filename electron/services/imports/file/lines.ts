@@ -3,7 +3,7 @@ import { UnreadableFile } from '#shared/files/unreadable'
 import { ImportFailure } from '../failure'
 
 /** One aggregate of a file. */
-export interface Line {
+export interface ShopFileLine {
   /** Where its key stands, from 1. */
   line: number
   key: string
@@ -13,7 +13,7 @@ export interface Line {
 }
 
 /** `spelled` is the key as the file has it, where that differs. */
-type Pair = { key: string; value: unknown; spelled?: string }
+type ShopKeyValue = { key: string; value: unknown; spelled?: string }
 
 const jsonString = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"/.source
 
@@ -27,7 +27,7 @@ export const noAggregates = () =>
  * Reads one JSON object, a list of pairs, JSON lines, or what `etcdctl get` prints. A value may be JSON in a string.
  * @throws ImportFailure, whose sentence never quotes the file: it holds passwords
  */
-export function linesOf(bytes: Uint8Array): Line[] {
+export function linesOf(bytes: Uint8Array): ShopFileLine[] {
   const plain = decoded(bytes).replace(/\r\n?/g, '\n').replace(codeFence, '').trimEnd()
   const text = /^\s*[[{/]/.test(plain) ? asStrictJson(plain) : listingAsJson(plain)
   const pairs = new Map(
@@ -110,7 +110,7 @@ const cutOff = (line: number) =>
   new ImportFailure(`The file is cut off in line ${line}. Copy or save it again, to its end.`)
 const noJson = (what: string) => new ImportFailure(`${what} is not JSON. Check its quotes and commas.`)
 
-function pairsIn(json: unknown): Pair[] {
+function pairsIn(json: unknown): ShopKeyValue[] {
   if (Array.isArray(json))
     return typeof json[0] === 'string' ? [{ key: json[0], value: json[1] }] : json.flatMap(pairsIn)
   if (typeof json !== 'object' || json === null) throw noAggregates()

@@ -3,38 +3,38 @@ import { mailAddress, withPlainDomain } from '#shared/base/mail-address'
 import { ticketTypesAtMost } from '#shared/events/event'
 import { doubtIn, type SlashOrder, slashOrderIn } from './dates'
 import { eventIdOf, typeIdOf, usernameOf } from './ids'
-import type { Line } from './lines'
-import { type Known, salesOf } from './sales'
-import { type Kind, kindOfKey, type Locale, shapesIn, type Value } from './shapes'
+import type { ShopFileLine } from './lines'
+import { type ShopLookup, salesOf } from './sales'
+import { type ShopRecordKind, kindOfKey, type Locale, shapesIn, type ShopRecordValue } from './shapes'
 import {
-  type Ask,
+  type AskShopQuestion,
   askingInto,
-  type Question,
-  type Shop,
+  type ShopImportQuestion,
+  type ImportedShop,
   type ShopEvent,
   type ShopUser,
-  type Where,
+  type ShopFilePosition,
 } from './shop'
 
-type Read<K extends Kind> = { where: Where; parts: string[]; value: Value<K> }
-type All = <K extends Kind>(kind: K) => Read<K>[]
+type ShopFileRecord<K extends ShopRecordKind> = { where: ShopFilePosition; parts: string[]; value: ShopRecordValue<K> }
+type All = <K extends ShopRecordKind>(kind: K) => ShopFileRecord<K>[]
 
 const leftOut = 'The line is left out.'
 
 /** Checks each line by itself, then against the others. */
-export function readShop(lines: readonly Line[], locale: Locale): Shop {
-  const questions: Question[] = []
+export function readShop(lines: readonly ShopFileLine[], locale: Locale): ImportedShop {
+  const questions: ShopImportQuestion[] = []
   const ask = askingInto(questions)
   const { all, unreadFields } = byKind(lines, locale, ask)
   const users = usersOf(all('user'), ask)
   const events = eventsOf(all, ask)
-  const known: Known = (where, oldName, oldId) => {
+  const known: ShopLookup = (where, oldName, oldId) => {
     const [user, event] = [users.get(oldName), events.get(oldId)]
     if (!user) ask(where, 'unknown-user', `There is no user "${oldName}". ${leftOut}`)
     else if (!event) ask(where, 'unknown-event', `There is no event "${oldId}". It is left out.`)
     return user && event && { user, event }
   }
-  const listed = (kind: keyof Shop['lists']) => all(kind).flatMap(({ value }) => value)
+  const listed = (kind: keyof ImportedShop['lists']) => all(kind).flatMap(({ value }) => value)
   return {
     users: [...users.values()],
     events: [...events.values()],
@@ -57,7 +57,7 @@ export function readShop(lines: readonly Line[], locale: Locale): Shop {
 }
 
 /** Asks once if neither the flags nor the file say which of day and month stands first. */
-function slashOrderOf(lines: readonly Line[], { dates }: Locale, ask: Ask): SlashOrder {
+function slashOrderOf(lines: readonly ShopFileLine[], { dates }: Locale, ask: AskShopQuestion): SlashOrder {
   const order = dates === 'day-first' || dates === 'month-first' ? dates : slashOrderIn(JSON.stringify(lines))
   if (order) return order
   for (const line of lines) {
@@ -78,10 +78,10 @@ function droppedFields(given: unknown, read: unknown): string[] {
   )
 }
 
-function byKind(lines: readonly Line[], locale: Locale, ask: Ask): { all: All; unreadFields: string[] } {
+function byKind(lines: readonly ShopFileLine[], locale: Locale, ask: AskShopQuestion): { all: All; unreadFields: string[] } {
   const shapes = shapesIn(locale, slashOrderOf(lines, locale, ask))
   const unread = new Set<string>()
-  const read = new Map(Object.keys(shapes).map(kind => [kind, [] as Read<Kind>[]]))
+  const read = new Map(Object.keys(shapes).map(kind => [kind, [] as ShopFileRecord<ShopRecordKind>[]]))
   for (const { value, isReplaced, ...where } of lines) {
     const { kind, parts = [] } = kindOfKey(where.key) ?? {}
     if (!kind) ask(where, 'unknown-key', `TickETCD has no such key. ${leftOut}`)
@@ -95,15 +95,15 @@ function byKind(lines: readonly Line[], locale: Locale, ask: Ask): { all: All; u
       for (const name of droppedFields(value, data)) unread.add(name)
     }
   }
-  return { all: <K extends Kind>(kind: K) => read.get(kind) as Read<K>[], unreadFields: [...unread] }
+  return { all: <K extends ShopRecordKind>(kind: K) => read.get(kind) as ShopFileRecord<K>[], unreadFields: [...unread] }
 }
 
 export const withoutAddress = 'The person comes in without an address, and cannot sign in.'
 
 /** By their name in TickETCD. */
-function usersOf(read: readonly Read<'user'>[], ask: Ask): Map<string, ShopUser> {
-  const owners = new Map<string, Where>()
-  const usable = (email: string, where: Where) => {
+function usersOf(read: readonly ShopFileRecord<'user'>[], ask: AskShopQuestion): Map<string, ShopUser> {
+  const owners = new Map<string, ShopFilePosition>()
+  const usable = (email: string, where: ShopFilePosition) => {
     const owner = owners.get(email.toLowerCase())
     if (owner) return ask(where, 'address', `${owner.key} has the same address. ${withoutAddress}`)
     if (!mailAddress.safeParse(email).success)
@@ -121,7 +121,7 @@ function usersOf(read: readonly Read<'user'>[], ask: Ask): Map<string, ShopUser>
 }
 
 /** By their id in TickETCD, each with its ticket types. */
-function eventsOf(all: All, ask: Ask): Map<string, ShopEvent> {
+function eventsOf(all: All, ask: AskShopQuestion): Map<string, ShopEvent> {
   const events = new Map<string, ShopEvent>()
   for (const {
     where,

@@ -1,9 +1,9 @@
-import type { Value } from './shapes'
-import type { Ask, Offer, Sale, ShopEvent, ShopUser, Where } from './shop'
+import type { ShopRecordValue } from './shapes'
+import type { AskShopQuestion, ShopOffer, ShopSale, ShopEvent, ShopUser, ShopFilePosition } from './shop'
 
 /** Finds the user and the event that a line names, or asks about the line. */
-export type Known = (
-  where: Where,
+export type ShopLookup = (
+  where: ShopFilePosition,
   oldName: string,
   oldId: string,
 ) => { user: ShopUser; event: ShopEvent } | undefined
@@ -13,11 +13,11 @@ export type Known = (
  * a buyer, so that the revenue is TickETCD's and nobody sells their places again.
  */
 export function salesOf(
-  purchases: readonly { where: Where; parts: string[]; value: Value<'purchase'> }[],
+  purchases: readonly { where: ShopFilePosition; parts: string[]; value: ShopRecordValue<'purchase'> }[],
   events: readonly ShopEvent[],
-  known: Known,
-  ask: Ask,
-): Sale[] {
+  known: ShopLookup,
+  ask: AskShopQuestion,
+): ShopSale[] {
   const bought = purchases.flatMap(({ where, parts: [oldName = '', oldId = ''], value }) => {
     const both = value.length > 0 && known(where, oldName, oldId)
     return both ? accepted(where, value, both, ask) : []
@@ -27,19 +27,19 @@ export function salesOf(
 
 /** All purchases of a line, or none. */
 function accepted(
-  where: Where,
-  purchases: Value<'purchase'>,
+  where: ShopFilePosition,
+  purchases: ShopRecordValue<'purchase'>,
   { user: buyer, event }: { user: ShopUser; event: ShopEvent },
-  ask: Ask,
-): Sale[] {
-  const refused: (...question: [id: 'unknown-type' | 'oversold', text: string]) => Sale[] = (id, text) => {
+  ask: AskShopQuestion,
+): ShopSale[] {
+  const refused: (...question: [id: 'unknown-type' | 'oversold', text: string]) => ShopSale[] = (id, text) => {
     ask(where, id, `${text} The line is left out.`)
     return []
   }
-  const sold = new Map<Offer, number>()
-  const sales: Sale[] = []
+  const sold = new Map<ShopOffer, number>()
+  const sales: ShopSale[] = []
   for (const [n, { date, tickets: wanted }] of purchases.entries()) {
-    const tickets: Sale['tickets'] = []
+    const tickets: ShopSale['tickets'] = []
     for (const { type, quantity } of wanted.filter(({ quantity }) => quantity > 0)) {
       // TickETCD's form for a new event writes the type in small letters.
       const offer = event.offers.get(type) ?? event.offers.get(type.toLowerCase())
@@ -56,7 +56,7 @@ function accepted(
   return sales
 }
 
-function unexplained(event: ShopEvent, ask: Ask): Sale[] {
+function unexplained(event: ShopEvent, ask: AskShopQuestion): ShopSale[] {
   const offers = [...event.offers.values()]
   const left = offers.reduce((sum, offer) => sum + offer.current_quantity, 0)
   if ((event.current_quantity ?? left) !== left)
@@ -65,7 +65,7 @@ function unexplained(event: ShopEvent, ask: Ask): Sale[] {
       'count',
       `It says ${event.current_quantity} left, and its ticket types ${left}. They count.`,
     )
-  const tickets: Sale['tickets'] = []
+  const tickets: ShopSale['tickets'] = []
   for (const offer of offers) {
     const { where, total_quantity: total, current_quantity: current, sold } = offer
     if (total - sold === current) continue

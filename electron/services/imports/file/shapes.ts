@@ -96,8 +96,8 @@ export function shapesIn({ currency, timeZone }: Locale, order: SlashOrder) {
   }
 }
 
-export type Kind = keyof ReturnType<typeof shapesIn>
-export type Value<K extends Kind> = z.output<ReturnType<typeof shapesIn>[K]>
+export type ShopRecordKind = keyof ReturnType<typeof shapesIn>
+export type ShopRecordValue<K extends ShopRecordKind> = z.output<ReturnType<typeof shapesIn>[K]>
 
 /** The keys of the static lists. */
 export const listKeys = {
@@ -107,8 +107,8 @@ export const listKeys = {
 }
 
 /** The first form that fits counts. A username may contain colons; an event's id may not. */
-const keyForms: [Kind, RegExp][] = [
-  ...Object.entries(listKeys).map(([kind, key]): [Kind, RegExp] => [kind as Kind, new RegExp(`^${key}$`)]),
+const keyForms: [ShopRecordKind, RegExp][] = [
+  ...Object.entries(listKeys).map(([kind, key]): [ShopRecordKind, RegExp] => [kind as ShopRecordKind, new RegExp(`^${key}$`)]),
   ['user', /^user:(.{1,200})$/s],
   ['event', /^event:([^:]{1,200})$/],
   ['ticket', /^ticket:([^:]+):(.{1,80})$/],
@@ -118,7 +118,7 @@ const keyForms: [Kind, RegExp][] = [
   ['search', /^search:/],
 ]
 
-export function kindOfKey(key: string): { kind: Kind; parts: string[] } | undefined {
+export function kindOfKey(key: string): { kind: ShopRecordKind; parts: string[] } | undefined {
   const [kind, form] = keyForms.find(([, form]) => form.test(key)) ?? []
   return kind && { kind, parts: form?.exec(key)?.slice(1) ?? [] }
 }

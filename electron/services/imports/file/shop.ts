@@ -1,34 +1,34 @@
 import type { ShopQuestion } from '#shared/imports/ticketcd'
-import type { Line } from './lines'
-import type { listKeys, Value } from './shapes'
+import type { ShopFileLine } from './lines'
+import type { listKeys, ShopRecordValue } from './shapes'
 
 /** Where an aggregate stands in the file. */
-export type Where = Pick<Line, 'line' | 'key'>
+export type ShopFilePosition = Pick<ShopFileLine, 'line' | 'key'>
 
 /** What does not add up in a line, and what becomes of the line if the rest comes in. */
-export interface Question extends Where {
+export interface ShopImportQuestion extends ShopFilePosition {
   id: ShopQuestion
   text: string
 }
 
-export type Ask = (where: Where, id: Question['id'], text: string) => void
+export type AskShopQuestion = (where: ShopFilePosition, id: ShopImportQuestion['id'], text: string) => void
 
 /** A function that adds a question to `questions`. */
 export const askingInto =
-  (questions: Question[]): Ask =>
+  (questions: ShopImportQuestion[]): AskShopQuestion =>
   ({ line, key }, id, text) =>
     void questions.push({ id, line, key, text })
 
-export interface ShopUser extends Omit<Value<'user'>, 'email'> {
-  where: Where
+export interface ShopUser extends Omit<ShopRecordValue<'user'>, 'email'> {
+  where: ShopFilePosition
   /** The username in the venue, and the one in TickETCD. */
   username: string
   oldName: string
   email: string | undefined
 }
 
-export interface Offer extends Value<'ticket'> {
-  where: Where
+export interface ShopOffer extends ShopRecordValue<'ticket'> {
+  where: ShopFilePosition
   /** The id of its ticket type and of its area. */
   type: string
   name: string
@@ -36,30 +36,30 @@ export interface Offer extends Value<'ticket'> {
   sold: number
 }
 
-export interface ShopEvent extends Value<'event'> {
-  where: Where
+export interface ShopEvent extends ShopRecordValue<'event'> {
+  where: ShopFilePosition
   eventId: string
   oldId: string
   /** By name. */
-  offers: Map<string, Offer>
+  offers: Map<string, ShopOffer>
 }
 
-export interface Sale {
+export interface ShopSale {
   event: ShopEvent
-  tickets: { offer: Offer; quantity: number }[]
+  tickets: { offer: ShopOffer; quantity: number }[]
   /** Absent for tickets that the file counts as sold, and that no purchase explains. `n` is its place in its list. */
-  purchase?: { where: Where; buyer: ShopUser; date: Value<'event'>['date']; n: number }
+  purchase?: { where: ShopFilePosition; buyer: ShopUser; date: ShopRecordValue<'event'>['date']; n: number }
 }
 
 /** Everything of a file that can come in. */
-export interface Shop {
+export interface ImportedShop {
   users: ShopUser[]
   events: ShopEvent[]
-  sales: Sale[]
+  sales: ShopSale[]
   favourites: { user: ShopUser; event: ShopEvent }[]
-  notifications: ({ user: ShopUser; event: ShopEvent } & Value<'notification'>)[]
+  notifications: ({ user: ShopUser; event: ShopEvent } & ShopRecordValue<'notification'>)[]
   lists: Record<keyof typeof listKeys, string[]>
-  questions: Question[]
+  questions: ShopImportQuestion[]
   /** The names of the fields that TickETCD does not have. */
   unreadFields: string[]
 }

@@ -1,7 +1,7 @@
 import type { NewTicketType } from '#shared/events/new-event'
 import { put } from '../../../cluster/etcd/txn'
 import { entriesOf, knownEvents, listSetting, withEntries } from '../../events'
-import type { Held, Parts, Write } from './shelf'
+import type { ExistingRecord, ListImportDependencies, ImportWrite } from './shelf'
 
 const setting = listSetting('priceTypes')
 
@@ -9,7 +9,7 @@ const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
   types.flatMap(({ prices }) => prices.map(price => price.priceType))
 
 /** A programme may add price types to the venue's list. They go with the last imported performance that has them. */
-export function openAddedPriceTypes({ connection, replica, clock }: Parts, events: readonly Held[]) {
+export function openAddedPriceTypes({ connection, replica, clock }: ListImportDependencies, events: readonly ExistingRecord[]) {
   const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
   const ofVenue = entriesOf(replica.state, 'priceTypes', clock.now())
     .map(entry => entry.priceType)
@@ -24,7 +24,7 @@ export function openAddedPriceTypes({ connection, replica, clock }: Parts, event
     },
     giveUp: (eventId: string, priceTypes: readonly string[] = []): void =>
       void givenUp.set(eventId, priceTypes),
-    async removed(): Promise<Write[]> {
+    async removed(): Promise<ImportWrite[]> {
       const used = knownEvents(replica.state).flatMap(known =>
         givenUp.has(known.event.eventId) ? [] : idsOf(known.types),
       )

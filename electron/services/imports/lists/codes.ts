@@ -1,31 +1,31 @@
 import { joined } from '#shared/base/folded'
 import { hasEnded } from '#shared/codes/gift-end'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { put, remove } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import { instantOf } from '../../../platform/clock'
-import type { Entry as Deed } from '../../../terminal/audit-log'
+import type { AuditLogEntry as Deed } from '../../../terminal/audit-log'
 import { isBlank, type StoredGift } from '../../codes'
 import { codesInOrders, codesInUse } from './codes-in-use'
 import { once } from './once'
 import {
   changed,
-  type Held,
+  type ExistingRecord,
   isFromFiles,
   made,
   newHeld,
-  type Occasion,
+  type ListImportContext,
   readAll,
-  type Shelf,
-  type Stored,
+  type ListImporter,
+  type ImportableRecord,
 } from './shelf'
 
 const { gift, voucher } = keyspace
 type StoredVoucher = ReturnType<typeof voucher.read>
 
 /** Codes that differ only in capitals, spaces and hyphens are one. */
-function byCode<Value extends Stored>(records: readonly Held<Value>[], kind: typeof gift | typeof voucher) {
-  const codeOf = ({ key }: Held<Value>) => kind.parts(key)?.[0] ?? ''
+function byCode<Value extends ImportableRecord>(records: readonly ExistingRecord<Value>[], kind: typeof gift | typeof voucher) {
+  const codeOf = ({ key }: ExistingRecord<Value>) => kind.parts(key)?.[0] ?? ''
   return { codeOf, known: new Map(records.map(held => [joined(codeOf(held)), held])) }
 }
 
@@ -33,7 +33,7 @@ export async function giftShelf({
   parts,
   by,
   importId,
-}: Occasion): Promise<Shelf<Entry<'gift-cards'>, StoredGift>> {
+}: ListImportContext): Promise<ListImporter<ImportEntry<'gift-cards'>, StoredGift>> {
   const records = await readAll(parts.connection, gift)
   const { codeOf, known } = byCode(records, gift)
   const withoutZeros = new Set(records.flatMap(held => /^0+(.+)/.exec(codeOf(held))?.[1] ?? []))
@@ -49,7 +49,7 @@ export async function giftShelf({
   }
   const inOrders = once(() => codesInOrders(parts.connection))
 
-  const entryOf = (held: Held<StoredGift>) => {
+  const entryOf = (held: ExistingRecord<StoredGift>) => {
     const { balanceMinor, currency, until } = held.value
     const isCancelled =
       held.value.state === 'cancelled' && balanceMinor === 0 && !hasEnded({ until }, parts.clock.now())
@@ -57,7 +57,7 @@ export async function giftShelf({
   }
 
   /** The books learn what is owed from the audit trail, as for a card that a manager issues. */
-  function owed({ key }: Held<StoredGift>, moreMinor: number, currency: string): Deed[] {
+  function owed({ key }: ExistingRecord<StoredGift>, moreMinor: number, currency: string): Deed[] {
     const detail = { amountMinor: Math.abs(moreMinor), currency }
     return moreMinor === 0
       ? []
@@ -70,7 +70,7 @@ export async function giftShelf({
           },
         ]
   }
-  function saved(held: Held<StoredGift>, value: StoredGift, fromMinor = held.value.issuedMinor) {
+  function saved(held: ExistingRecord<StoredGift>, value: StoredGift, fromMinor = held.value.issuedMinor) {
     held.value = value
     return () => ({
       held,
@@ -131,11 +131,11 @@ export async function giftShelf({
 export async function voucherShelf({
   parts,
   importId,
-}: Occasion): Promise<Shelf<Entry<'vouchers'>, StoredVoucher>> {
+}: ListImportContext): Promise<ListImporter<ImportEntry<'vouchers'>, StoredVoucher>> {
   const records = await readAll(parts.connection, voucher)
   const { codeOf, known } = byCode(records, voucher)
   const isGiftCode = await codesInUse(parts.connection, 'gift')
-  function entryOf(held: Held<StoredVoucher>) {
+  function entryOf(held: ExistingRecord<StoredVoucher>) {
     const { name, discount, maxUses, uses, from, until } = held.value
     return {
       code: codeOf(held),
@@ -146,7 +146,7 @@ export async function voucherShelf({
       until,
     }
   }
-  function saved(held: Held<StoredVoucher>, value: StoredVoucher) {
+  function saved(held: ExistingRecord<StoredVoucher>, value: StoredVoucher) {
     held.value = value
     return () => ({ held, ops: [put(held.key, voucher.encode(value))] })
   }

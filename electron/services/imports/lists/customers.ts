@@ -2,7 +2,7 @@ import { newId } from '#shared/base/ids'
 import { purposes } from '#shared/customers/profile'
 import { personKey } from '#shared/customers/surname'
 import { addressMark } from '#shared/imports/address-mark'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { absent, put, remove } from '../../../cluster/etcd/txn'
 import { type Aggregate, keyspace, type User } from '../../../data/keyspace'
 import { instantOf } from '../../../platform/clock'
@@ -12,19 +12,19 @@ import { fullWordsIn, hasOtherFirstName, isAlike, isNameless, sharesWord, unrema
 import { once } from './once'
 import {
   changed,
-  type Held,
+  type ExistingRecord,
   isFromFiles,
   made,
   newHeld,
-  type Occasion,
+  type ListImportContext,
   readAll,
-  type Shelf,
-  type Taken,
-  type Write,
+  type ListImporter,
+  type EntryImportResult,
+  type ImportWrite,
 } from './shelf'
 
-type Customer = Entry<'customers'>
-type Person = Held<User>
+type CustomerToImport = ImportEntry<'customers'>
+type ExistingCustomer = ExistingRecord<User>
 
 const { user, email: owner, purchase } = keyspace
 /** A reminder that a till has sent by itself is no use of a customer. */
@@ -43,17 +43,17 @@ const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents
 
 /** @param fillsOnly no row replaces what a customer has, as in a list of tickets, whose orders may be old */
 export async function customerShelf(
-  { parts: { connection, clock }, importId }: Occasion,
+  { parts: { connection, clock }, importId }: ListImportContext,
   { fillsOnly = false } = {},
-): Promise<Shelf<Customer, User> & { takeAs(username: string, entry: Customer): Taken<User> }> {
+): Promise<ListImporter<CustomerToImport, User> & { takeAs(username: string, entry: CustomerToImport): EntryImportResult<User> }> {
   const began = instantOf(clock)
   const all = await readAll(connection, user)
   const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
   const byName = new Map(records.map(held => [held.value.username, held]))
   /** By address, telephone number, old number and name, each with a sign of its own in front. */
-  const index = new Map<string, Person[]>()
+  const index = new Map<string, ExistingCustomer[]>()
   const under = (sign: string, text: string | undefined) => (text && index.get(sign + text)) || []
-  function list(held: Person, person = personKey(held.value.name)) {
+  function list(held: ExistingCustomer, person = personKey(held.value.name)) {
     const { email, phone, brought, notes } = held.value
     for (const [sign, text] of [
       ['@', email?.toLowerCase()],
@@ -73,33 +73,33 @@ export async function customerShelf(
   }
   const ownerOf = (email: string | undefined) =>
     under('@', email?.toLowerCase()).find(({ value }) => value.email?.toLowerCase() === email?.toLowerCase())
-  const keptOf = (held: Person, links = 12): Person => {
+  const keptOf = (held: ExistingCustomer, links = 12): ExistingCustomer => {
     const into = byName.get(held.value.mergedInto ?? '')
     return into && links > 0 ? keptOf(into, links - 1) : held
   }
-  const customers = (found: readonly Person[]) => found.filter(({ value }) => value.role === 'customer')
+  const customers = (found: readonly ExistingCustomer[]) => found.filter(({ value }) => value.role === 'customer')
 
   /** A name alone joins nobody, unless the postal address fits too, or a file brought that name before. */
-  function find(entry: Customer): Person | undefined {
+  function find(entry: CustomerToImport): ExistingCustomer | undefined {
     const { oldId, email, phone, name, address = '', namesakes = 0, consents } = entry
     const atAddress = customers([ownerOf(email)].filter(held => held !== undefined))
     const sharing = customers(under('@', email?.toLowerCase())).filter(held => !atAddress.includes(held))
-    const hasOtherId = ({ value }: Person) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
+    const hasOtherId = ({ value }: ExistingCustomer) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
     // A buyer who has only a name is not the customer who had a number.
-    const isNumbered = ({ value }: Person) => fillsOnly && !oldId && !address && value.brought?.oldId
+    const isNumbered = ({ value }: ExistingCustomer) => fillsOnly && !oldId && !address && value.brought?.oldId
     // Two rows of one file with two email addresses are two people, as are two numbers of the old system.
-    const isOther = (held: Person) =>
+    const isOther = (held: ExistingCustomer) =>
       email &&
       held.value.email &&
       (held.value.brought?.importId === importId || hasOtherId(held) || ownerOf(email))
-    const isReached = ({ value }: Person) =>
+    const isReached = ({ value }: ExistingCustomer) =>
       (email && value.email?.toLowerCase() === email.toLowerCase()) ||
       (phoneEnd(phone) && phoneEnd(value.phone) === phoneEnd(phone))
     // Of two who share an address, a later file may name the other first.
     const noted = customers([ownerOf(entry.notes?.split('\n')[0]) ?? []].flat())
     // A list of tickets may call its buyer `Mrs Crane`.
     const isOnlySurname = fillsOnly && fullWordsIn(name) === 1
-    const fitsSurname = ({ value }: Person) =>
+    const fitsSurname = ({ value }: ExistingCustomer) =>
       isOnlySurname && sharesWord(entry, value) && !hasOtherFirstName(entry, value)
     // Somebody with details of their own is another person, but a no must reach the address.
     const isAboutAddress =
@@ -127,7 +127,7 @@ export async function customerShelf(
           addressMark(held.value.address) === addressMark(address) && !isOther(held) && !hasOtherId(held),
       )
     if (found || phone || (email && !ownerOf(email))) return found
-    const isBare = ({ value }: Person) =>
+    const isBare = ({ value }: ExistingCustomer) =>
       address
         ? addressMark(value.address) === addressMark(address)
         : value.brought && !value.email && !value.phone && !value.address
@@ -136,7 +136,7 @@ export async function customerShelf(
     )[namesakes]
   }
 
-  function consentsOf({ consents: answers = {} }: Customer, had: User | undefined): User['consents'] {
+  function consentsOf({ consents: answers = {} }: CustomerToImport, had: User | undefined): User['consents'] {
     const consents = { ...had?.consents }
     for (const purpose of purposes) {
       const [said, last] = [answers[purpose], consents[purpose]]
@@ -154,7 +154,7 @@ export async function customerShelf(
     return Object.keys(consents).length > 0 ? consents : undefined
   }
 
-  function saved(held: Person, value: User, before: string | undefined, person?: string): () => Write {
+  function saved(held: ExistingCustomer, value: User, before: string | undefined, person?: string): () => ImportWrite {
     held.value = value
     list(held, person)
     const [from, to] = [addressKey(before), addressKey(value.email)]
@@ -170,7 +170,7 @@ export async function customerShelf(
     })
   }
 
-  const entryOf = (value: User): Customer => ({
+  const entryOf = (value: User): CustomerToImport => ({
     ...Object.fromEntries(details.map(field => [field, value[field]])),
     oldId: value.brought?.oldId ?? value.username,
     name: value.name,
@@ -192,7 +192,7 @@ export async function customerShelf(
   const used = once(() => usersWith([purchase, ...personalKinds.filter(kind => !messages.includes(kind))]))
   const told = once(() => usersWith(messages))
 
-  function take(entry: Customer, found: Person | undefined): Taken<User> {
+  function take(entry: CustomerToImport, found: ExistingCustomer | undefined): EntryImportResult<User> {
     const { oldId, isAddressPart, namesakes: _, consents: __, hasDied: ___, ...said } = entry
     const isFree = ownerOf(said.email) === undefined
     if (!found) {
@@ -247,7 +247,7 @@ export async function customerShelf(
       !(oldId && oldId === had.brought?.oldId)
     // Another person at the address answers only for its emails.
     const { newsletter } = entry.consents ?? {}
-    const answering: Customer = isStranger ? { ...entry, consents: newsletter && { newsletter } } : entry
+    const answering: CustomerToImport = isStranger ? { ...entry, consents: newsletter && { newsletter } } : entry
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
     // Without a number, `J Smith` does not replace `John Smith`, nor does another person at the address.
     const isCorrected =

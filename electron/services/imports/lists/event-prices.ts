@@ -2,7 +2,7 @@ import type { Event } from '#shared/events/event'
 import type { NewArea, NewTicketType } from '#shared/events/new-event'
 import { isForOne } from '#shared/events/price-terms'
 import type { PlanVersion } from '#shared/halls/halls'
-import { type Entry, floorId, otherPricesAtMost, partPricesAtMost } from '#shared/imports/entries'
+import { type ImportEntry, floorId, otherPricesAtMost, partPricesAtMost } from '#shared/imports/entries'
 import { keyspace, planKey } from '../../../data/keyspace'
 import type { ReplicaState } from '../../../data/replica'
 import { firstNames } from '../../settings'
@@ -11,7 +11,7 @@ import { listedPriceType, newPriceType } from './price-types'
 
 /* A file has a performance's prices by the names of its places; the venue has them by ticket type. */
 
-type Performance = Entry<'events'>
+type EventToPrice = ImportEntry<'events'>
 
 /** Undefined unless all its tickets have the same first price. */
 export function singlePrice({ inventories }: ReplicaState, { eventId }: Event): number | undefined {
@@ -39,7 +39,7 @@ function pricesByPart(state: ReplicaState, event: Event) {
 }
 
 /** Undefined unless the first prices differ. */
-export function partPrices(state: ReplicaState, event: Event): Performance['partPrices'] {
+export function partPrices(state: ReplicaState, event: Event): EventToPrice['partPrices'] {
   const all = pricesByPart(state, event)?.map(({ name, prices }) => ({
     name,
     priceMinor: prices[0]?.priceMinor ?? 0,
@@ -64,7 +64,7 @@ export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' 
 }
 
 /** The further prices for one person: those that all its tickets have alike, and then those of single zones. */
-export function otherPrices(state: ReplicaState, event: Event): Performance['otherPrices'] {
+export function otherPrices(state: ReplicaState, event: Event): EventToPrice['otherPrices'] {
   const furtherOf = ({ prices }: Pick<NewTicketType, 'prices'>) => prices.slice(1).filter(isForOne)
   const all = [...(state.inventories.get(event.eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
     furtherOf(value),
@@ -87,7 +87,7 @@ export function otherPrices(state: ReplicaState, event: Event): Performance['oth
 /** With prices, each zone and each standing area gets a ticket. */
 export function placesOf(
   state: ReplicaState,
-  { plan, capacity, priceMinor, partPrices: parts = [], otherPrices: others = [] }: Performance,
+  { plan, capacity, priceMinor, partPrices: parts = [], otherPrices: others = [] }: EventToPrice,
 ) {
   const version = plan && state.plans.get(planKey(plan))?.value
   const floor = { kind: 'general-admission', areaId: floorId, name: firstNames(state).area } as const

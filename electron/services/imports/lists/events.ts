@@ -6,7 +6,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import { slugOf } from '#shared/events/event-details'
 import { productionOf } from '#shared/events/production-of'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { hasOtherPrice } from '#shared/imports/other-price'
 import { catalogues } from '#shared/languages/all'
 import { put, remove, removePrefix } from '../../../cluster/etcd/txn'
@@ -19,17 +19,17 @@ import { openAddedPriceTypes } from './added-price-types'
 import { otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
 import {
   changed,
-  type Held,
+  type ExistingRecord,
   isFromFiles,
   made,
   newHeld,
-  type Occasion,
+  type ListImportContext,
   readAll,
-  type Shelf,
-  type Write,
+  type ListImporter,
+  type ImportWrite,
 } from './shelf'
 
-type Performance = Entry<'events'>
+type EventToImport = ImportEntry<'events'>
 type StoredEvent = ReturnType<typeof keyspace.event.read>
 
 /** A show that comes back after a longer break is a new production. */
@@ -44,12 +44,12 @@ export async function eventShelf({
   parts,
   by,
   importId,
-}: Occasion): Promise<Shelf<Performance, StoredEvent>> {
+}: ListImportContext): Promise<ListImporter<EventToImport, StoredEvent>> {
   const { connection, replica, clock } = parts
   const records = await readAll(connection, keyspace.event)
   const addedPriceTypes = openAddedPriceTypes(parts, records)
-  const index = new Map<string, Held<StoredEvent>[]>()
-  function list(held: Held<StoredEvent>) {
+  const index = new Map<string, ExistingRecord<StoredEvent>[]>()
+  function list(held: ExistingRecord<StoredEvent>) {
     const { brought, eventId } = held.value
     for (const key of [sameDate(held.value), `#${brought?.oldId ?? eventId}`, `=${brought?.production}`])
       if (!index.get(key)?.push(held)) index.set(key, [held])
@@ -57,7 +57,7 @@ export async function eventShelf({
   records.forEach(list)
 
   /** Another system may use the same number, so the name or the start must fit too. */
-  const find = ({ oldId, location, eventId, ...entry }: Performance) =>
+  const find = ({ oldId, location, eventId, ...entry }: EventToImport) =>
     (eventId ? records.find(({ value }) => value.eventId === eventId) : undefined) ??
     index
       .get(`#${oldId}`)
@@ -81,7 +81,7 @@ export async function eventShelf({
     return guard === true ? [] : guard && [guard]
   }
 
-  function eventOf(entry: Performance, priceTypes: string[] | undefined): StoredEvent {
+  function eventOf(entry: EventToImport, priceTypes: string[] | undefined): StoredEvent {
     const { state } = replica
     const venue = found(venueOf(state), 'venue', 'house')
     const {
@@ -122,7 +122,7 @@ export async function eventShelf({
     return made<StoredEvent>(event, { importId, oldId, production, priceTypes })
   }
 
-  const saved = (held: Held<StoredEvent>): Write => ({
+  const saved = (held: ExistingRecord<StoredEvent>): ImportWrite => ({
     held,
     ops: [put(held.key, keyspace.event.encode(held.value))],
   })
@@ -140,7 +140,7 @@ export async function eventShelf({
         const value = eventOf(entry, addedPriceTypes.among(places.ticketTypes))
         const own = newHeld(keyspace.event.key(value.eventId), value)
         list(own)
-        async function write(): Promise<Write> {
+        async function write(): Promise<ImportWrite> {
           const { compare, also } = await partsOfNew(parts, by, value, places)
           return { held: own, ops: [...saved(own).ops, ...also], guards: compare, isLarge: true }
         }
@@ -214,7 +214,7 @@ export async function eventShelf({
               },
             }
           : value
-      const write = async (): Promise<Write> => {
+      const write = async (): Promise<ImportWrite> => {
         const own = { ...saved(held), guards }
         if (!getsPrices) return own
         const { compare, also } = await partsOfPrices(parts, had.eventId, places.ticketTypes)
@@ -267,12 +267,12 @@ export async function eventShelf({
   }
 }
 
-function hasOtherPlaces({ plan, capacity }: Performance, here: Performance, had: Event['plan']): boolean {
+function hasOtherPlaces({ plan, capacity }: EventToImport, here: EventToImport, had: Event['plan']): boolean {
   if (plan) return plan.hallId !== had?.hallId || plan.layoutId !== had.layoutId
   return capacity !== undefined && here.capacity !== undefined && capacity !== here.capacity
 }
 
-function entryOf(state: ReplicaState, event: StoredEvent): Performance {
+function entryOf(state: ReplicaState, event: StoredEvent): EventToImport {
   const { name, presenter, type, location, description, start, end, doors, currency, plan } = event
   const areas = [...(state.inventories.get(event.eventId)?.areas.values() ?? [])]
   const capacity = plan ? 0 : areas.reduce((all, { area }) => all + (area?.value.capacity ?? 0), 0)

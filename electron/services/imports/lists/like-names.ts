@@ -1,16 +1,16 @@
 import { personKey } from '#shared/customers/surname'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { User } from '../../../data/keyspace'
 import { areAlike, wordsOf } from '../../customers'
 
 /* How far the name in a row fits a customer's. */
 
-type Customer = Entry<'customers'>
+type CustomerToMatch = ImportEntry<'customers'>
 
 /** A row that has only an address is named by it. */
 export const isNameless = ({ name, email }: Pick<User, 'name' | 'email'>) =>
   name.toLowerCase() === email?.toLowerCase()
-export const isAlike = (one: Customer, other: User) =>
+export const isAlike = (one: CustomerToMatch, other: User) =>
   isNameless(one) ||
   isNameless(other) ||
   personKey(one.name) === personKey(other.name) ||
@@ -21,14 +21,14 @@ export const unremarkedKey = (name: string) =>
   personKey(name.replace(/ ?\((?![js][nue]*r?\.?\)|junior|senior)[^)]*\)/i, ''))
 
 const titles = new Set(['mr', 'mrs', 'ms', 'miss', 'dr', 'and', 'the', 'herr', 'frau', 'und'])
-export const sharesWord = (one: Customer, other: User) =>
+export const sharesWord = (one: CustomerToMatch, other: User) =>
   wordsOf(one.name).some(word => word.length > 2 && !titles.has(word) && wordsOf(other.name).includes(word))
 
 export const fullWordsIn = (name: string) =>
   wordsOf(name).filter(word => word.length > 2 && !titles.has(word)).length
 
 /** Whether both have a first name or an initial beside the words that they share, and those begin differently. */
-export function hasOtherFirstName(one: Customer, other: User): boolean {
+export function hasOtherFirstName(one: CustomerToMatch, other: User): boolean {
   const [own = [], theirs = []] = [one, other].map(({ name }) =>
     wordsOf(name).filter(word => !titles.has(word)),
   )

@@ -1,6 +1,6 @@
 import { folded } from '#shared/base/folded'
 import { slugOf } from '#shared/events/event-details'
-import type { Entries } from '#shared/imports/entries'
+import type { ImportEntries } from '#shared/imports/entries'
 import { freeWords, namesFreePrice } from '#shared/imports/free-prices'
 import type { ReplicaState } from '../../../data/replica'
 import { singlePriceTypes, termsOf } from '../venue/terms'
@@ -58,7 +58,7 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
 }
 
 /** The price type that each name in these rows stands for, where that is called otherwise, or its performance lacks it. */
-export function takenAs(state: ReplicaState, { kind, entries }: Entries): Record<string, string> {
+export function takenAs(state: ReplicaState, { kind, entries }: ImportEntries): Record<string, string> {
   const pairs = new Map<string, string>()
   for (const { otherPrices: others = [] } of kind === 'events' ? entries : [])
     for (const { name } of others) {

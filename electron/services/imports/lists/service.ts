@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import { type ImportRecord, listedAtMost } from '#shared/imports/contract'
-import type { Entries, Entry, Kind } from '#shared/imports/entries'
+import type { ImportEntries, ImportEntry, ImportKind } from '#shared/imports/entries'
 import { traitsOf } from '#shared/imports/fates'
 import { goesOnAfter, noVerdicts } from '#shared/imports/in-parts'
 import { allUnder } from '../../../cluster/etcd/all-under'
@@ -18,11 +18,11 @@ import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
 import { eventShelf } from './events'
 import { takenAs } from './price-types'
-import type { Occasion, Parts, Shelf, Taken } from './shelf'
+import type { ListImportContext, ListImportDependencies, ListImporter, EntryImportResult } from './shelf'
 import { createTakeBack } from './take-back'
 import { ticketShelf } from './tickets'
 import { venueTermsOf } from './venue-terms'
-import { Outdated, openWriter, type Writer } from './writer'
+import { Outdated, openWriter, type ImportWriter } from './writer'
 
 const shelves = {
   customers: customerShelf,
@@ -30,19 +30,19 @@ const shelves = {
   tickets: ticketShelf,
   'gift-cards': giftShelf,
   vouchers: voucherShelf,
-} satisfies Record<Kind, unknown>
+} satisfies Record<ImportKind, unknown>
 
-const openShelf = (kind: Kind, occasion: Occasion) => shelves[kind](occasion) as Promise<Shelf<Entry>>
+const openShelf = (kind: ImportKind, occasion: ListImportContext) => shelves[kind](occasion) as Promise<ListImporter<ImportEntry>>
 
 const keptMs = 30_000
 
 export type Imports = Service<'imports', 'list' | 'bring' | 'takeBack' | 'all'>
 
 /** Lists that a venue brings from another system. The page or the command has read the file, and sends its entries. */
-export function createImports(parts: Parts): Imports {
+export function createImports(parts: ListImportDependencies): Imports {
   const { connection, replica, auditLog, clock } = parts
   /** What the last part worked with, kept for the next one. */
-  let last: { importId: string; shelf: Shelf<Entry>; writer: Writer } | undefined
+  let last: { importId: string; shelf: ListImporter<ImportEntry>; writer: ImportWriter } | undefined
 
   const stored = async () =>
     (await allUnder(connection, keyspace.listImport.prefix())).map(kv => keyspace.listImport.read(kv))
@@ -87,7 +87,7 @@ export function createImports(parts: Parts): Imports {
         last?.importId === importId ? last.writer : await openWriter(occasion, record, 'rows-imported')
       const shelf = last?.writer === writer ? last.shelf : await openShelf(kind, occasion)
       keep({ importId, writer, shelf })
-      async function writeFirst({ write }: Pick<Taken, 'write'>) {
+      async function writeFirst({ write }: Pick<EntryImportResult, 'write'>) {
         if (write && !isTrial) await writer.add(await write())
       }
       refused.length = priced.length = 0
@@ -164,7 +164,7 @@ export function createImports(parts: Parts): Imports {
       return {
         kind,
         entries: await (await openShelf(kind, { parts, by, importId: '' })).entries(),
-      } as Entries
+      } as ImportEntries
     },
   }
 }

@@ -1,20 +1,20 @@
 import type { Undone } from '#shared/imports/contract'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { Staying, WhyStays } from '#shared/imports/staying'
 import { sum } from '#shared/orders/worth'
 import {
   asLeftBy,
-  type Held,
+  type ExistingRecord,
   isFromFiles,
   isUntouched,
-  type Records,
-  type Shelf,
+  type ImportedRecords,
+  type ListImporter,
   unchangedFrom,
   wasChangedAfter,
 } from './shelf'
-import type { Writer } from './writer'
+import type { ImportWriter } from './writer'
 
-interface Asked {
+interface UndoImportRequest {
   importId: string
   isTrial: boolean
   /** The imports of the same kind that were taken back before. */
@@ -22,11 +22,11 @@ interface Asked {
 }
 
 /** Removes what an import made, and undoes what it changed. After a transaction that failed, call the result again. */
-export function createTakeBack({ importId, isTrial, earlier }: Asked) {
-  const isOwn = ({ value }: Held) => value.brought?.importId === importId
-  const isChangedLater = ({ value }: Held) => wasChangedAfter(value, importId)
+export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest) {
+  const isOwn = ({ value }: ExistingRecord) => value.brought?.importId === importId
+  const isChangedLater = ({ value }: ExistingRecord) => wasChangedAfter(value, importId)
   /** What an earlier import had to leave for this one's orders goes with them. */
-  const isLeftOver = ({ value }: Held) =>
+  const isLeftOver = ({ value }: ExistingRecord) =>
     earlier.includes(value.brought?.importId ?? '') && isFromFiles(value) && !value.brought?.before
   /** The import's rows at the first try. */
   let brought: number | undefined
@@ -36,11 +36,11 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
    * @returns the records that stay
    */
   async function undo(
-    kept: Records,
-    writer: Writer,
+    kept: ImportedRecords,
+    writer: ImportWriter,
     needed = new Set<string>(),
-  ): Promise<Map<Held, WhyStays>> {
-    const left = new Map<Held, WhyStays>(
+  ): Promise<Map<ExistingRecord, WhyStays>> {
+    const left = new Map<ExistingRecord, WhyStays>(
       kept.records
         .filter(isChangedLater)
         .map(held => [held, isUntouched(held.value) ? 'later-import' : 'changed-here']),
@@ -67,11 +67,11 @@ export function createTakeBack({ importId, isTrial, earlier }: Asked) {
     return left
   }
 
-  const named = (kept: Records, left: Map<Held, WhyStays>): Staying[] =>
+  const named = (kept: ImportedRecords, left: Map<ExistingRecord, WhyStays>): Staying[] =>
     [...left].map(([held, why]) => ({ name: kept.nameOf(held), why })).filter(item => item.name)
 
-  return async (shelf: Shelf<Entry>, writer: Writer): Promise<Undone & { stay: Staying[] }> => {
-    const rowsOf = (held: Held) => shelf.rowsOf?.({ ...held, value: asLeftBy(held.value, importId) }) ?? 1
+  return async (shelf: ListImporter<ImportEntry>, writer: ImportWriter): Promise<Undone & { stay: Staying[] }> => {
+    const rowsOf = (held: ExistingRecord) => shelf.rowsOf?.({ ...held, value: asLeftBy(held.value, importId) }) ?? 1
     const own = shelf.records
       .filter(isOwn)
       .map(held => ({ held, rows: rowsOf(held), isChange: Boolean(held.value.brought?.before) }))

@@ -4,14 +4,14 @@ import type { ImportRecord } from '#shared/imports/contract'
 import type { Compare } from '../../../cluster/etcd/model'
 import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../../data/keyspace'
-import type { Occasion, Write } from './shelf'
+import type { ListImportContext, ImportWrite } from './shelf'
 
 /** A transaction carries 128 compares, and beside 122 of them 732 operations. */
 const guardsAtMost = 120
 const opsAtMost = 600
 
 /** What an import's record says once a part of the file is in, or it is taken back. */
-type End = Partial<Pick<ImportRecord, 'state' | 'stayed' | 'lastOrder'>>
+type ImportCompletion = Partial<Pick<ImportRecord, 'state' | 'stayed' | 'lastOrder'>>
 
 /** A record changed after the shelf was read. Nothing of the last transaction was written. */
 export class Outdated extends Error {}
@@ -21,7 +21,7 @@ export class Outdated extends Error {}
  * Open it before the shelf is read: from then on, no other import of the kind can write unnoticed.
  */
 export async function openWriter(
-  { parts: { connection, auditLog, replica }, by }: Occasion,
+  { parts: { connection, auditLog, replica }, by }: ListImportContext,
   first: ImportRecord,
   action: 'rows-imported' | 'rows-taken-back',
 ) {
@@ -31,7 +31,7 @@ export async function openWriter(
   const opened = await connection.range(key, `${key}\0`)
   let { revision } = opened
   let record: ImportRecord = opened.kvs[0] ? keyspace.listImport.edit(opened.kvs[0]) : first
-  let waiting: Write[] = []
+  let waiting: ImportWrite[] = []
   let opsWaiting = 0
   /** How many of them compare their own record. */
   let compares = 0
@@ -41,7 +41,7 @@ export async function openWriter(
   /** The transaction that is on its way. The till prepares the next one meanwhile. */
   let sent = Promise.resolve()
 
-  async function send(writes: readonly Write[], compare: readonly Compare[], end: End): Promise<void> {
+  async function send(writes: readonly ImportWrite[], compare: readonly Compare[], end: ImportCompletion): Promise<void> {
     const rows = (what: 'made' | 'changed') =>
       writes.reduce((all, write) => all + (write.rows?.[what] ?? 0), record[what])
     const next = { ...record, ...end, made: rows('made'), changed: rows('changed') }
@@ -72,7 +72,7 @@ export async function openWriter(
   }
 
   /** Sends what waits, once the transaction before it is through. If that has failed, nothing more is sent. */
-  async function handOver(end: End = {}): Promise<void> {
+  async function handOver(end: ImportCompletion = {}): Promise<void> {
     await sent
     const { state = record.state, stayed = record.stayed } = end
     const isEnded = record !== first && (state !== record.state || stayed !== record.stayed)
@@ -88,14 +88,14 @@ export async function openWriter(
     await nextTurn()
   }
 
-  async function flush(end?: End): Promise<void> {
+  async function flush(end?: ImportCompletion): Promise<void> {
     await handOver(end)
     await sent
   }
 
   return {
     flush,
-    async add(write: Write): Promise<void> {
+    async add(write: ImportWrite): Promise<void> {
       const { isLarge, isFresh, ops, guards: own = [] } = write
       const keys = ops.flatMap(op => ('key' in op ? op.key : []))
       const size = ops.length + (write.entries?.length ?? 0)
@@ -112,4 +112,4 @@ export async function openWriter(
     },
   }
 }
-export type Writer = Awaited<ReturnType<typeof openWriter>>
+export type ImportWriter = Awaited<ReturnType<typeof openWriter>>

@@ -4,11 +4,11 @@ import { keyspace } from '../../../data/keyspace'
 import { draftUnit, withStatus } from './events'
 import { orderUnits } from './orders'
 import { peopleUnits, requestUnits } from './people'
-import type { Run } from './run'
+import type { VenueImportRun } from './run'
 import type { Missing } from './survey'
 
 /** Writes what is missing. The events go on sale last. */
-export async function bringIn(run: Run, missing: Missing, hashesFully: boolean): Promise<void> {
+export async function bringIn(run: VenueImportRun, missing: Missing, hashesFully: boolean): Promise<void> {
   const { connection } = run
   const { importId, terms } = run.record
   await run.enter('writing')
@@ -25,7 +25,7 @@ export async function bringIn(run: Run, missing: Missing, hashesFully: boolean):
 }
 
 /** Notes the end in the importer's audit trail, once, and then in the import's record. */
-export async function finish(run: Run, state: 'done' | 'taken-back'): Promise<void> {
+export async function finish(run: VenueImportRun, state: 'done' | 'taken-back'): Promise<void> {
   const { importId } = run.record
   await run.importer.auditLog.administer({
     operationId: `${importId}.${state}`,

@@ -1,7 +1,7 @@
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import { uuidForm } from '../file/ids'
-import type { Run } from './run'
+import type { VenueImportRun } from './run'
 
 /** What an import holds at one revision. */
 export interface Holdings {
@@ -33,7 +33,7 @@ const kindOf = ({ key }: KeyValue) => key.slice(0, key.indexOf(':'))
 const isOf = (kv: KeyValue, ...kinds: { name: string }[]) => kinds.some(({ name }) => name === kindOf(kv))
 
 /** Reads the whole venue. Any key that names a person, an event or an order of the import is built on it. */
-export async function holdingsOf(run: Run): Promise<Holdings> {
+export async function holdingsOf(run: VenueImportRun): Promise<Holdings> {
   const own = new Map<string, KeyValue[]>()
   const of: Holdings['of'] = ({ name }) => own.get(name) ?? []
   const builtOn: string[] = []

@@ -3,14 +3,14 @@ import { slugOf } from '#shared/events/event-details'
 import type { KeyValue, Op } from '../../../cluster/etcd/model'
 import { absent, put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
-import type { Offer, ShopEvent } from '../file/shop'
+import type { ShopOffer, ShopEvent } from '../file/shop'
 import type { Unit } from './batches'
-import type { Terms } from './terms'
+import type { VenueImportTerms } from './terms'
 
 const halfDayMs = 12 * 3_600_000
 
 /** An event is a draft until its orders are in, so that no till sells a place of theirs. */
-export function draftUnit(from: ShopEvent, terms: Terms): Unit {
+export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
   const { eventId, oldId, name, description, location, type, date, offers } = from
   const event: Event = {
     eventId,
@@ -33,7 +33,7 @@ export function draftUnit(from: ShopEvent, terms: Terms): Unit {
 }
 
 /** Each ticket type sells an area of its own, with standing places and one price. */
-function offerOps(eventId: string, offer: Offer, rank: number, { priceType, priceName }: Terms): Op[] {
+function offerOps(eventId: string, offer: ShopOffer, rank: number, { priceType, priceName }: VenueImportTerms): Op[] {
   const { type, name, total_quantity: capacity, price: priceMinor } = offer
   const area = keyspace.area.encode({ kind: 'general-admission', eventId, areaId: type, name, capacity })
   const ticketType = keyspace.ticketType.encode({

@@ -5,10 +5,10 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import type { StoredImport } from '../../../data/keyspace/imports'
 import type { ReplicaState } from '../../../data/replica'
-import type { Line } from '../file/lines'
+import type { ShopFileLine } from '../file/lines'
 import { readShop } from '../file/read-shop'
 import type { Locale } from '../file/shapes'
-import type { Question, Shop } from '../file/shop'
+import type { ShopImportQuestion, ImportedShop } from '../file/shop'
 import { bringIn } from './bring-in'
 import { fullHashesAtMost } from './people'
 import { type Importer, openRun } from './run'
@@ -16,23 +16,23 @@ import { type Missing, missingOf } from './survey'
 import { prepareVenue, termsOf } from './terms'
 
 /** A file, and all that does not add up in it or beside the venue. */
-export interface Checked {
+export interface ValidatedShop {
   read: number
-  shop: Shop
-  questions: Question[]
+  shop: ImportedShop
+  questions: ShopImportQuestion[]
 }
 
-export interface Choices {
+export interface VenueImportOptions {
   locale: Partial<Locale>
   isTrial: boolean
   allowsRejected: boolean
   hashesFully: boolean
 }
 
-export const mustAsk = ({ questions }: Checked, { allowsRejected }: Choices): boolean =>
+export const mustAsk = ({ questions }: ValidatedShop, { allowsRejected }: VenueImportOptions): boolean =>
   questions.length > 0 && !allowsRejected
 
-export function fingerprintOf(lines: readonly Line[]): string {
+export function fingerprintOf(lines: readonly ShopFileLine[]): string {
   const pairs = lines.map(({ key, value }) => [key, value])
   return hash(
     'sha256',
@@ -55,8 +55,8 @@ export async function findImport(connection: Connection, isIt: (record: StoredIm
  */
 export async function importInto(
   { venue: state, signal, ...importer }: Importer & { venue: ReplicaState; signal: AbortSignal },
-  lines: readonly Line[],
-  choices: Choices,
+  lines: readonly ShopFileLine[],
+  choices: VenueImportOptions,
 ) {
   const { connection } = importer
   const fingerprint = fingerprintOf(lines)
@@ -69,7 +69,7 @@ export async function importInto(
   const missing = await missingOf(shop, run)
   // An import that has begun keeps its reading of the dates.
   const asked = shop.questions.filter(({ id }) => !kv || id !== 'date-order')
-  const checked: Checked = { read: lines.length, shop, questions: [...asked, ...missing.questions] }
+  const checked: ValidatedShop = { read: lines.length, shop, questions: [...asked, ...missing.questions] }
   const isKnown = kv ? run.record.state === 'done' : isNothing(missing)
   const hashesFully = choices.hashesFully || missing.users.length <= fullHashesAtMost
   const isWritten = !isKnown && !choices.isTrial && !mustAsk(checked, choices)

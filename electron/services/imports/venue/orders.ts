@@ -5,9 +5,9 @@ import { put } from '../../../cluster/etcd/txn'
 import { claimKey, keyspace, type Sequences } from '../../../data/keyspace'
 import type { StoredImport } from '../../../data/keyspace/imports'
 import { openBooks, type PastSale, saleEntries } from '../../orders'
-import type { Offer, Sale } from '../file/shop'
+import type { ShopOffer, ShopSale } from '../file/shop'
 import { noneUnder, type Unit } from './batches'
-import type { Terms } from './terms'
+import type { VenueImportTerms } from './terms'
 
 /** One transaction carries an order of this size. A larger purchase becomes several orders. */
 const orderAtMost = { tickets: 2_000, types: 90 }
@@ -19,7 +19,7 @@ const seller = 'TickETCD'
  * same orders, so those that `ledger` counts are skipped.
  */
 export function* orderUnits(
-  sales: readonly Sale[],
+  sales: readonly ShopSale[],
   record: StoredImport,
   sequences?: Sequences,
 ): Generator<Unit> {
@@ -36,7 +36,7 @@ export function* orderUnits(
 }
 
 function* pastSales(
-  sales: readonly Sale[],
+  sales: readonly ShopSale[],
   { importId, startedAt, terms }: StoredImport,
 ): Generator<PastSale> {
   // TickETCD's generator dates purchases in the future. They must be in no day to come, nor in today.
@@ -45,7 +45,7 @@ function* pastSales(
     const saidMs = sale.purchase?.date.atMs ?? Math.min(sale.event.date.atMs, nowMs - dayMs)
     return { sale, atMs: saidMs > nowMs ? nowMs - dayMs : saidMs }
   })
-  const taken = new Map<Offer, number>()
+  const taken = new Map<ShopOffer, number>()
   let count = 0
   for (const { sale, atMs } of dated.sort((a, b) => a.atMs - b.atMs)) {
     const { purchase } = sale
@@ -68,7 +68,7 @@ function* pastSales(
 }
 
 /** Takes the next free slots. */
-function* linesOf({ event, tickets }: Sale, taken: Map<Offer, number>, terms: Terms): Generator<TicketLine> {
+function* linesOf({ event, tickets }: ShopSale, taken: Map<ShopOffer, number>, terms: VenueImportTerms): Generator<TicketLine> {
   const eventStart = new Date(event.date.atMs).toISOString()
   for (const { offer, quantity } of tickets) {
     const first = taken.get(offer) ?? 0

@@ -1,7 +1,7 @@
 import { absent, put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import { hashPassword, hashQuickly } from '../../users'
-import type { Shop, ShopUser } from '../file/shop'
+import type { ImportedShop, ShopUser } from '../file/shop'
 import type { Unit } from './batches'
 
 /** So many passwords get their full hash within a second. */
@@ -51,7 +51,7 @@ function personUnit(
  * while it waits. None is armed, so a limit that was reached before the import sends no mail.
  */
 export function* requestUnits(
-  { favourites, notifications }: Pick<Shop, 'favourites' | 'notifications'>,
+  { favourites, notifications }: Pick<ImportedShop, 'favourites' | 'notifications'>,
   nowMs: number,
 ): Generator<Unit> {
   for (const [n, { user, event }] of favourites.entries()) {

@@ -16,7 +16,7 @@ export interface Importer {
 }
 
 /** Writes for one import, one transaction after another. Each leaves a venue that passes the audit, so a run may die anywhere. */
-export interface Run {
+export interface VenueImportRun {
   readonly connection: Connection
   /** Who imports, and the audit trail that says so. */
   readonly importer: Importer
@@ -33,7 +33,7 @@ export function openRun(
   importer: Importer,
   from: { kv: KeyValue } | { fresh: Omit<StoredImport, 'runId'> },
   signal: AbortSignal,
-): Run {
+): VenueImportRun {
   const { connection } = importer
   const runId = newId()
   let record = { ...('kv' in from ? keyspace.importRun.edit(from.kv) : from.fresh), runId } as StoredImport

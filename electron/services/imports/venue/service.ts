@@ -6,7 +6,7 @@ import { caughtUp } from '../../../terminal/caught-up'
 import { found } from '../../../terminal/edit-record'
 import type { Uses } from '../../../terminal/uses'
 import { ImportFailure } from '../failure'
-import { type Line, linesOf } from '../file/lines'
+import { type ShopFileLine, linesOf } from '../file/lines'
 import { kindOfKey } from '../file/shapes'
 import { findImport, importInto } from './import'
 import { openRun } from './run'
@@ -48,7 +48,7 @@ export function createShopImports(
 }
 
 /** None for a file that cannot be read. */
-function linesIn(packed: string): Line[] {
+function linesIn(packed: string): ShopFileLine[] {
   try {
     return linesOf(inflateRawSync(Buffer.from(packed, 'base64'), { maxOutputLength: shopLimits.bytes }))
   } catch (error) {

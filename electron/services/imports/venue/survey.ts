@@ -2,14 +2,14 @@ import { allUnder } from '../../../cluster/etcd/all-under'
 import type { Connection } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import { withoutAddress } from '../file/read-shop'
-import { askingInto, type Shop, type ShopEvent, type ShopUser } from '../file/shop'
-import type { Run } from './run'
+import { askingInto, type ImportedShop, type ShopEvent, type ShopUser } from '../file/shop'
+import type { VenueImportRun } from './run'
 
 /** The part of a file that the venue does not have yet. `sales` has all that are the import's, written or not. */
-export type Missing = Omit<Shop, 'lists' | 'unreadFields'>
+export type Missing = Omit<ImportedShop, 'lists' | 'unreadFields'>
 
 /** Compares a file with the venue. What another import or a till has made is never changed. */
-export async function missingOf(shop: Shop, run: Run): Promise<Missing> {
+export async function missingOf(shop: ImportedShop, run: VenueImportRun): Promise<Missing> {
   const { connection } = run
   const questions: Missing['questions'] = []
   const ask = askingInto(questions)

@@ -7,7 +7,7 @@ import { noneUnder, type Unit } from './batches'
 import { finish } from './bring-in'
 import { type Holdings, holdingsOf } from './built-on'
 import { withStatus } from './events'
-import type { Run } from './run'
+import type { VenueImportRun } from './run'
 
 const {
   area,
@@ -28,7 +28,7 @@ const {
  * Removes what an import wrote, the last order first, so that an import can go on from wherever this stops.
  * @returns what was built on the import, in sentences. Nothing is removed unless there are none.
  */
-export async function takeBack(run: Run): Promise<string[]> {
+export async function takeBack(run: VenueImportRun): Promise<string[]> {
   const holdings = await holdingsOf(run)
   if (holdings.builtOn.length > 0) return holdings.builtOn
   const { of } = holdings

@@ -10,9 +10,9 @@ import type { Log } from '../../../platform/logging/log'
 import { entriesOf, listSetting, withEntries } from '../../events'
 import { firstNames } from '../../settings'
 import type { Locale } from '../file/shapes'
-import type { Shop } from '../file/shop'
+import type { ImportedShop } from '../file/shop'
 
-export type Terms = StoredImport['terms']
+export type VenueImportTerms = StoredImport['terms']
 
 /** What a till would show of the venue now. */
 export async function readVenueState(connection: Connection, log: Log): Promise<ReplicaState> {
@@ -35,7 +35,7 @@ export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
 }
 
 /** The venue's own clock, currency and first price type, unless the flags say otherwise. */
-export function termsOf(state: ReplicaState, given: Partial<Locale>): Terms {
+export function termsOf(state: ReplicaState, given: Partial<Locale>): VenueImportTerms {
   const venue = venueOf(state)
   const usual = singlePriceTypes(state).find(({ fromCount }) => !fromCount)
   return {
@@ -52,8 +52,8 @@ export function termsOf(state: ReplicaState, given: Partial<Locale>): Terms {
 export async function prepareVenue(
   connection: Connection,
   state: ReplicaState,
-  terms: Terms,
-  lists: Shop['lists'],
+  terms: VenueImportTerms,
+  lists: ImportedShop['lists'],
 ) {
   const { venueId, timeZone } = terms
   const key = keyspace.venue.key(venueId)

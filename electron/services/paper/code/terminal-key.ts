@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { StoredTerminal } from '../../../data/keyspace'
 import { type Clock, instantOf } from '../../../platform/clock'
-import type { Kept } from '../../../terminal/kept'
+import type { PersistedValue } from '../../../terminal/kept'
 import { editTill } from '../../../terminal/till-record'
 import type { TerminalParts } from '../../../terminal/uses'
 import { createSigner, newPrivateKey, type Signer } from '../../codes'
@@ -24,16 +24,16 @@ export interface TerminalKey {
   renew(by: Pick<SessionUser, 'username'>, step: { operationId: string }): Promise<void>
 }
 
-interface Options extends TerminalParts {
+interface TerminalKeyOptions extends TerminalParts {
   /** The private key, which never leaves this terminal. */
-  ticketKey: Kept<string>
+  ticketKey: PersistedValue<string>
 }
 
 /**
  * This terminal's key. At its first start the terminal draws a key pair; its permanent record lists the public key,
  * after those of earlier key files, so that what they signed stays good at the door.
  */
-export async function openTerminalKey(options: Options): Promise<TerminalKey> {
+export async function openTerminalKey(options: TerminalKeyOptions): Promise<TerminalKey> {
   const { replica, terminalId, clock, ticketKey } = options
   let signer = await ownSigner(options)
 
@@ -83,7 +83,7 @@ const withKey = (terminal: StoredTerminal, { publicKey }: Signer, clock: Clock):
   ticketKeys: [...(terminal.ticketKeys ?? []), { publicKey, since: instantOf(clock) }],
 })
 
-async function ownSigner({ terminalId, ticketKey, clock, log }: Options): Promise<Signer> {
+async function ownSigner({ terminalId, ticketKey, clock, log }: TerminalKeyOptions): Promise<Signer> {
   try {
     const kept = await ticketKey.read()
     if (kept) return createSigner(terminalId, kept, clock)

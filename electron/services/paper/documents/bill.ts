@@ -1,6 +1,6 @@
 import { townLine } from '#shared/base/postal-address'
 import { goodsRows, hasDonation, leftAsDonationMinor } from '#shared/codes/goods'
-import type { PaperLine } from '#shared/drawers/paper/index'
+import type { DocumentLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { feesByName } from '#shared/orders/fees'
@@ -12,17 +12,17 @@ import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
 import { inListOrder, seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { whereabouts } from './places'
-import { issuerOf, type PaperVenue } from './venue'
+import { issuerOf, type DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** A line with a sum at its end. */
-export interface Sum {
+export interface TotalLine {
   name: string
   amount: string
 }
 
 /** Tickets or goods of one kind. */
-export interface Item {
+export interface BillItem {
   quantity: number
   name: string
   /** Where and when. */
@@ -32,8 +32,8 @@ export interface Item {
 }
 
 /** The text of a receipt or an invoice. */
-export interface BillPaper {
-  venue: PaperVenue
+export interface BillDocument {
+  venue: DocumentVenue
   /** The venue's tax number and bank account, a line each. */
   issuer: string[]
   title: string
@@ -45,16 +45,16 @@ export interface BillPaper {
   billTo: string[]
   /** What the items are, as the head of their column. */
   itemsName: string
-  items: Item[]
+  items: BillItem[]
   /** Tickets, discounts and fees; none where the total is the tickets alone. */
-  sums: Sum[]
-  total: Sum
+  sums: TotalLine[]
+  total: TotalLine
   /** The taxes included in the total. */
-  taxes: Sum[]
+  taxes: TotalLine[]
   /** How it was paid, given back, or is still to be paid. */
-  settlement: Sum[]
+  settlement: TotalLine[]
   /** What the signing device made of each receipt. */
-  signatures?: PaperLine[]
+  signatures?: DocumentLine[]
   /** What stands under a line for the customer's signature. */
   toSign?: string
   /** The application and its version. */
@@ -68,7 +68,7 @@ export interface BillPaper {
  * The receipt of an order, as it stands.
  * @param isMoved a performance has another start than when it was sold
  */
-export function receiptPaper(order: Order, venue: PaperVenue, isMoved = false): BillPaper {
+export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false): BillDocument {
   const { text, stateWords, shortDate, timeOfDay } = wordingOf(venue)
   const deposit = stateOf(order).owes
     ? order.payments.findLast(payment => payment.isDeposit && payment.receipt)
@@ -118,7 +118,7 @@ export function receiptPaper(order: Order, venue: PaperVenue, isMoved = false): 
 }
 
 /** Tickets that a paper names without adding them to its total. */
-export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, venue: PaperVenue): Item[] =>
+export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, venue: DocumentVenue): BillItem[] =>
   itemsOf({ ...order, lines, refunds: [] }, venue).map(item => ({
     ...item,
     detail: `${why} · ${item.detail}`,
@@ -126,7 +126,7 @@ export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string,
   }))
 
 /** The venue's own note may wish a good show too, so an order does not get it once it has ended or its show is over. */
-function thanksFor(order: Order, venue: PaperVenue, changedAt?: string): string {
+function thanksFor(order: Order, venue: DocumentVenue, changedAt?: string): string {
   const { text } = wordingOf(venue)
   if (order.lines.length === 0) return venue.note ?? text.plainThanks
   const isToCome = keptLines(order).some(
@@ -136,7 +136,7 @@ function thanksFor(order: Order, venue: PaperVenue, changedAt?: string): string 
 }
 
 /** The invoice of an order; undefined when it has none. */
-export function invoicePaper(order: Order, venue: PaperVenue): BillPaper | undefined {
+export function invoicePaper(order: Order, venue: DocumentVenue): BillDocument | undefined {
   const { text, longDate, shortDate, countryName } = wordingOf(venue)
   const { invoice } = order
   if (!invoice) return undefined
@@ -172,7 +172,7 @@ export function invoicePaper(order: Order, venue: PaperVenue): BillPaper | undef
   }
 }
 
-export function common(order: Order, venue: PaperVenue) {
+export function common(order: Order, venue: DocumentVenue) {
   const { text, methodWords, formatMoney, named } = wordingOf(venue)
   const money = (minor: number) => formatMoney(minor, order.currency)
   const less = (minor: number) => `−${money(minor)}`
@@ -209,7 +209,7 @@ export function common(order: Order, venue: PaperVenue) {
   }
 }
 
-function itemsOf(order: Order, venue: PaperVenue): Item[] {
+function itemsOf(order: Order, venue: DocumentVenue): BillItem[] {
   const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
   const kinds = new Map<string, TicketLine[]>()
   // An invoice stays as it was issued.
@@ -258,7 +258,7 @@ function itemsOf(order: Order, venue: PaperVenue): Item[] {
   return [...seasonItemsOf(whole, order.currency, venue), ...singles]
 }
 
-function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: PaperVenue): Item[] {
+function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: DocumentVenue): BillItem[] {
   const { formatMoney, named, shortDate } = wordingOf(venue)
   return seasonTicketsIn(all).flatMap(lines => {
     const line = usualSeatOf(lines) ?? lines[0]
@@ -283,7 +283,7 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: Pape
 /** So many fit into an item's detail. */
 const daysNamed = 8
 
-function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: PaperVenue): Item[] {
+function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: DocumentVenue): BillItem[] {
   const { text, methodWords, formatMoney, named } = wordingOf(venue)
   const back = invoice ? [] : goods.filter(item => item.returnedIn)
   const rows = [goods.filter(item => !back.includes(item)), back].flatMap(goodsRows)
@@ -302,7 +302,7 @@ function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: PaperVenu
 }
 
 /** Payments with change, refunds, and what is still to be paid. */
-function settlementOf(order: Order, venue: PaperVenue): Sum[] {
+function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
   const { payments, refunds, currency } = order
   const { text, methodWords, formatMoney } = wordingOf(venue)
   const money = (minor: number) => formatMoney(minor, currency)
@@ -316,7 +316,7 @@ function settlementOf(order: Order, venue: PaperVenue): Sum[] {
     taken.filter(({ receipt }) => receipt === number),
   )
   /** A refund that the guest has left to the venue moves no money, so its sum stands outside the column. */
-  const refunded = (method: Payment['method'], isDue: boolean, minor: number, receipt?: string): Sum => {
+  const refunded = (method: Payment['method'], isDue: boolean, minor: number, receipt?: string): TotalLine => {
     const isLeft = method === 'donation'
     const name = isLeft
       ? `${text.leftAsDonation}: ${money(minor)}`
@@ -354,7 +354,7 @@ function settlementOf(order: Order, venue: PaperVenue): Sum[] {
 /** A gift card's code is money, so print only enough of it to tell two cards apart. */
 const tailOf = (code: string) => code.slice(-4)
 
-function paymentName({ method, cardLastFour, reference }: Payment, venue: PaperVenue): string {
+function paymentName({ method, cardLastFour, reference }: Payment, venue: DocumentVenue): string {
   const { methodWords } = wordingOf(venue)
   const tail = method === 'gift' ? reference && tailOf(reference) : cardLastFour
   if (method === 'transfer' && reference) return `${methodWords[method]} ${reference}`

@@ -1,13 +1,13 @@
-import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
+import { type DrawerDocument, drawerPaper, type DocumentSubject } from '#shared/drawers/paper/index'
 import { catalogues } from '#shared/languages/all'
 import type { Replica } from '../../../data/replica'
 import { type Signatures, zSignature } from './signatures'
-import { issuerOf, type PaperVenue, paperVenue } from './venue'
+import { issuerOf, type DocumentVenue, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** A paper of the drawer under the venue's name. */
-export interface HeadedPaper extends DrawerPaper {
-  venue: PaperVenue
+export interface HeadedDocument extends DrawerDocument {
+  venue: DocumentVenue
   issuer: string[]
   /** The word that marks a copy. */
   copy?: string
@@ -17,9 +17,9 @@ export interface HeadedPaper extends DrawerPaper {
 
 export async function headedPaper(
   { replica: { state }, signing }: { replica: Replica; signing: Signatures },
-  subject: PaperSubject,
+  subject: DocumentSubject,
   isCopy: boolean,
-): Promise<HeadedPaper> {
+): Promise<HeadedDocument> {
   const venue = paperVenue(state)
   const words = catalogues[venue.language]
   const people = Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name]))

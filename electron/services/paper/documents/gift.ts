@@ -1,12 +1,12 @@
 import { keptGoods } from '#shared/codes/goods'
 import type { Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
-import type { PaperVenue } from './venue'
+import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** The text of a gift card, or of a header slip, which has the same layout. */
-export interface GiftPaper {
-  venue: PaperVenue
+export interface GiftCardDocument {
+  venue: DocumentVenue
   title: string
   /** It stands in the largest letters. */
   amount: string
@@ -32,7 +32,7 @@ export const creditsOf = (order: Order, among = order.refunds): number[] =>
 export const allGiftsOf = (order: Order): number[] => [...giftsOf(order), ...creditsOf(order)]
 
 /** @param position one of `allGiftsOf(order)` */
-export function giftPaper(order: Order, position: number, venue: PaperVenue): GiftPaper {
+export function giftPaper(order: Order, position: number, venue: DocumentVenue): GiftCardDocument {
   const { text, methodWords, formatMoney, shortDate } = wordingOf(venue)
   const credit = order.refunds[-1 - position]
   const { code = credit?.reference ?? '', priceMinor = credit?.newGiftMinor ?? 0 } =

@@ -3,13 +3,13 @@ import { surnameFirst } from '#shared/customers/surname'
 import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import type { GiftPaper } from './gift'
+import type { GiftCardDocument } from './gift'
 import { whereabouts } from './places'
-import type { PaperVenue } from './venue'
+import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** The slip on top of an envelope's tickets. Its code opens the order. It has no note: the guest takes it home. */
-export function headerPaper(order: Order, name: string | undefined, venue: PaperVenue): GiftPaper {
+export function headerPaper(order: Order, name: string | undefined, venue: DocumentVenue): GiftCardDocument {
   const { header, guestOf, alsoGoods } = catalogues[venue.language].pickUpsText
   const { named, methodWords, shortDate, timeOfDay } = wordingOf(venue)
   const lines = keptLines(order)

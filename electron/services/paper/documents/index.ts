@@ -19,14 +19,14 @@ import type { StoredJob } from '../journal'
 import type { Printable } from '../printable'
 import type { OfRefund } from '../receipt-copies'
 import { asServed } from './as-served'
-import { type BillPaper, invoicePaper, receiptPaper } from './bill'
+import { type BillDocument, invoicePaper, receiptPaper } from './bill'
 import { allGiftsOf, creditsOf, giftPaper } from './gift'
 import { headerPaper } from './header'
 import { refundPaper } from './refund'
 import { seasonPaper } from './season-card'
 import { receiptSignatures, type Signatures } from './signatures'
-import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
-import { locationsOf, type PaperVenue, paperVenue } from './venue'
+import { type TicketDocument, testTicketPaper, ticketPaper } from './ticket'
+import { locationsOf, type DocumentVenue, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** An order's papers, as this terminal makes them. */
@@ -43,7 +43,7 @@ export interface Documents extends Service<'paper', 'sheets'> {
   envelopesPdf(orders: readonly Order[]): Promise<Buffer>
   testPage(): Printable
   /** A ticket that admits nobody. */
-  testTicket(now: string): TicketPaper
+  testTicket(now: string): TicketDocument
   /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
   pdf(what: {
     orderId: string
@@ -68,13 +68,13 @@ export function documentsOf(options: {
 }): Documents {
   const { connection, replica, auditLog, signing, signer, isCopy, handOut } = options
   /** The venue issues an order's papers. Only a ticket is headed by its event's venue. */
-  const issuingVenueOf = (order: Order): PaperVenue => {
+  const issuingVenueOf = (order: Order): DocumentVenue => {
     const venue = paperVenue(replica.state)
     const isReservation = order.status === 'reserved' && !order.invoice
     return isReservation ? { ...venue, locations: locationsOf(replica.state, order.lines) } : venue
   }
   /** Tickets and gift cards are in the guest's language. */
-  const forGuest = (order: Order, venue: PaperVenue): PaperVenue => ({
+  const forGuest = (order: Order, venue: DocumentVenue): DocumentVenue => ({
     ...venue,
     language: knownLanguage(order.language) ?? languageFor('tickets', venue.languages),
   })
@@ -84,7 +84,7 @@ export function documentsOf(options: {
     stored: Order,
     refund?: OfRefund,
     asCopy = isCopy(stored, refund),
-  ): Promise<BillPaper> => {
+  ): Promise<BillDocument> => {
     const order = withEventsNow(replica.state, stored)
     const isMoved = asCopy && order.lines.some((line, n) => line.eventStart !== stored.lines[n]?.eventStart)
     const [venue, named] = [issuingVenueOf(order), await withName(order)]
@@ -107,13 +107,13 @@ export function documentsOf(options: {
           () => true,
         )),
     )
-  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper =>
+  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketDocument =>
     seasonPaper(order, line, ticket => singleOf(order, ticket, paid), signer())
   const papersOf = async (order: Order, places?: readonly Place[]) => {
     const [named, paid] = [await withName(order), paidPricesMinor(order)]
     return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(named, line, paid))
   }
-  const singleOf = (order: Order, line: TicketLine, paid: readonly number[]): TicketPaper => {
+  const singleOf = (order: Order, line: TicketLine, paid: readonly number[]): TicketDocument => {
     const event = replica.state.inventories.get(line.eventId)?.event?.value
     return ticketPaper(order, line, {
       venue: forGuest(order, paperVenue(replica.state, event?.venueId)),
@@ -179,7 +179,7 @@ export function documentsOf(options: {
     testTicket: now => testTicketPaper(paperVenue(replica.state), now),
     testPage: () => ({ is: 'test', paper: paperVenue(replica.state) }),
     async sheets({ orders }) {
-      const papers: TicketPaper[] = []
+      const papers: TicketDocument[] = []
       for (const { orderId, places } of orders) {
         const order = withEventsNow(replica.state, await readOrder(connection, orderId))
         papers.push(...(await papersOf(order, places)))

@@ -1,12 +1,12 @@
 import { byLabel, seatOf } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
-import type { PaperVenue } from './venue'
+import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** Where the places of some tickets are: `Stalls, row F: 9, 10 · row G: 1`, or the name of a standing area. */
 export function whereabouts(
   lines: readonly Pick<TicketLine, 'areaName' | 'placeLabel'>[],
-  venue: PaperVenue,
+  venue: DocumentVenue,
 ): string {
   const { text, named } = wordingOf(venue)
   const areas = new Map<string, Map<string, string[]>>()

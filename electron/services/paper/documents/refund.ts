@@ -6,8 +6,8 @@ import { nameOn } from '#shared/orders/order-rules'
 import { taxOn } from '#shared/orders/taxes'
 import { flowsOf, takenIn } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
-import { type BillPaper, common, uncountedItemsOf } from './bill'
-import type { PaperVenue } from './venue'
+import { type BillDocument, common, uncountedItemsOf } from './bill'
+import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /**
@@ -15,7 +15,7 @@ import { wordingOf } from './wording'
  * @param receipt its number; by default the order's last
  * @returns undefined if nothing was paid back
  */
-export function refundPaper(order: Order, venue: PaperVenue, receipt?: string): BillPaper | undefined {
+export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string): BillDocument | undefined {
   const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
   const given = order.refunds.filter(refund => refund.receipt).sort((one, other) => one.at.localeCompare(other.at))
   const last = given.findLast(refund => refund.receipt === (receipt ?? refund.receipt))

@@ -5,7 +5,7 @@ import { sum } from '#shared/orders/worth'
 import { cardCode, onSameCard, seatName, usualSeatOf } from '#shared/seasons/card'
 import type { Signer } from '../../codes'
 import { whereabouts } from './places'
-import type { TicketPaper } from './ticket'
+import type { TicketDocument } from './ticket'
 import { wordingOf } from './wording'
 
 /**
@@ -15,9 +15,9 @@ import { wordingOf } from './wording'
 export function seasonPaper(
   order: Order,
   line: TicketLine,
-  paperOf: (line: TicketLine) => TicketPaper,
+  paperOf: (line: TicketLine) => TicketDocument,
   signer: Signer,
-): TicketPaper {
+): TicketDocument {
   const { season } = line
   if (!season) return paperOf(line)
   const lines = onSameCard(keptLines(order), line).sort((a, b) => a.eventStart.localeCompare(b.eventStart))

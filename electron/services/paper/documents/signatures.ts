@@ -1,9 +1,9 @@
-import type { PaperLine } from '#shared/drawers/paper/index'
+import type { DocumentLine } from '#shared/drawers/paper/index'
 import type { Closing } from '#shared/drawers/report'
 import type { Order } from '#shared/orders/order'
 import { type Signature, signedName } from '#shared/signing/signing'
 import { ClusterFailure } from '../../../cluster/etcd/model'
-import type { PaperVenue } from './venue'
+import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 export interface Signatures {
@@ -12,9 +12,9 @@ export interface Signatures {
 }
 
 /** The signatures of all receipts of an order, for payments and refunds. */
-export async function receiptSignatures(signing: Signatures, order: Order, venue: PaperVenue) {
+export async function receiptSignatures(signing: Signatures, order: Order, venue: DocumentVenue) {
   const numbers = new Set([...order.payments, ...order.refunds].flatMap(({ receipt }) => receipt ?? []))
-  const blocks = [...numbers].map(async (number): Promise<PaperLine[]> => {
+  const blocks = [...numbers].map(async (number): Promise<DocumentLine[]> => {
     const dash = number.lastIndexOf('-')
     const lines = await linesOf(signing.signatureOf(number.slice(0, dash), number.slice(dash + 1)), venue)
     const label = wordingOf(venue).text.signature.of(number)
@@ -23,11 +23,11 @@ export async function receiptSignatures(signing: Signatures, order: Order, venue
   return (await Promise.all(blocks)).flat()
 }
 
-export const zSignature = (signing: Signatures, { terminalId, z }: Closing, venue: PaperVenue) =>
+export const zSignature = (signing: Signatures, { terminalId, z }: Closing, venue: DocumentVenue) =>
   linesOf(signing.signatureOf(terminalId, signedName('Z', z)), venue)
 
 /** A paper is printed even if its signature is missing, and says why. */
-async function linesOf(reading: Promise<Signature | undefined>, venue: PaperVenue): Promise<PaperLine[]> {
+async function linesOf(reading: Promise<Signature | undefined>, venue: DocumentVenue): Promise<DocumentLine[]> {
   const { text, shortDate, exactTime } = wordingOf(venue)
   const words = text.signature
   const signature = await reading.catch((error: unknown) => {

@@ -8,12 +8,12 @@ import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order, TicketLine } from '#shared/orders/order'
 import type { Signer } from '../../codes'
 import { whereabouts } from './places'
-import type { PaperVenue } from './venue'
+import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** The text of one ticket. The roll and the PDF each have their own layout. */
-export interface TicketPaper {
-  venue: PaperVenue
+export interface TicketDocument {
+  venue: DocumentVenue
   eventName: string
   /** The line above the event's name; may be empty. */
   byline: string
@@ -72,8 +72,8 @@ const onTicket: Record<
 /** What a ticket says of its event's place. Away from the venue, the venue's street would mislead the guest. */
 export function locatedAt(
   place: EventPlace | undefined,
-  venue: PaperVenue,
-): Pick<TicketPaper, 'venue' | 'location' | 'awayAddress'> {
+  venue: DocumentVenue,
+): Pick<TicketDocument, 'venue' | 'location' | 'awayAddress'> {
   const location = place ? wordingOf(venue).named(place.name) : ''
   if (!place || place.houseName) return { venue, location, awayAddress: '' }
   return { venue: { ...venue, address: undefined }, location, awayAddress: place.addressLine }
@@ -93,12 +93,12 @@ export function ticketPaper(
   }: {
     validOn?: string[] | undefined
     paidMinor?: number | undefined
-    venue: PaperVenue
+    venue: DocumentVenue
     event: EventFacts
     place?: EventPlace | undefined
     signer: Signer
   },
-): TicketPaper {
+): TicketDocument {
   const { text, formatMoney, named, longDate, shortDate, timeOfDay } = wordingOf(venue)
   const { eventId, issue = 1 } = line
   // A moved ticket keeps its code until it is reissued: the code of its new seat may be on another guest's paper.
@@ -136,7 +136,7 @@ export function ticketPaper(
 }
 
 /** Shows how the venue's tickets will look, and gives the scanner a known code. */
-export function testTicketPaper(ofBooks: PaperVenue, now: string): TicketPaper {
+export function testTicketPaper(ofBooks: DocumentVenue, now: string): TicketDocument {
   const venue = { ...ofBooks, language: languageFor('tickets', ofBooks.languages) }
   const { text, longDate, shortDate, timeOfDay } = wordingOf(venue)
   const { ticket, notValid } = text.test
@@ -163,11 +163,11 @@ export function testTicketPaper(ofBooks: PaperVenue, now: string): TicketPaper {
 }
 
 /** The last line of a ticket. */
-export function footOf({ venue, dates }: TicketPaper): string {
+export function footOf({ venue, dates }: TicketDocument): string {
   const { text } = wordingOf(venue)
   return venue.note ?? (dates ? text.admitsEachDate : text.admitsOne)
 }
 
 /** A season card's seat and its warning, in one line. */
-export const usualPlaceOf = (paper: TicketPaper): string =>
+export const usualPlaceOf = (paper: TicketDocument): string =>
   [whereabouts([paper], paper.venue), paper.warning].filter(Boolean).join(' · ')

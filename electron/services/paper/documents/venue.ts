@@ -5,7 +5,7 @@ import { catalogues } from '#shared/languages/all'
 import { placeIn, type ReplicaState, settingOf, venueOf } from '../../../data/replica'
 
 /** The venue's details, printed on every paper. */
-export interface PaperVenue {
+export interface DocumentVenue {
   name: string
   /** Street and town, if set. */
   address?: string | undefined
@@ -27,7 +27,7 @@ export interface PaperVenue {
 }
 
 /** The venue's tax number and bank account, a line each. */
-export function issuerOf({ language, taxNumber, bankAccount }: PaperVenue): string[] {
+export function issuerOf({ language, taxNumber, bankAccount }: DocumentVenue): string[] {
   const text = catalogues[language].paperText
   return [taxNumber && text.taxNumber(taxNumber), bankAccount && text.bankAccount(bankAccount)].flatMap(
     line => line || [],
@@ -37,7 +37,7 @@ export function issuerOf({ language, taxNumber, bankAccount }: PaperVenue): stri
 const defaultAccent = '#1f4fd6'
 
 /** The venue of an event, or the one this cluster sells for, as its papers show it. */
-export function paperVenue(state: ReplicaState, venueId?: string): PaperVenue {
+export function paperVenue(state: ReplicaState, venueId?: string): DocumentVenue {
   const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
   const address = venue && venueAddress(venue)

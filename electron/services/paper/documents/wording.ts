@@ -1,9 +1,9 @@
 import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
-import type { PaperVenue } from './venue'
+import type { DocumentVenue } from './venue'
 
 /** The words and formats of a paper, in its language. Dates are on the venue's clock. */
-export function wordingOf({ language, languages, timeZone }: PaperVenue) {
+export function wordingOf({ language, languages, timeZone }: DocumentVenue) {
   const { paperText: text, format, methodWords, stateWords } = catalogues[language]
   const ofVenue = catalogues[languageFor('books', languages)].paperText
   const dated = (options: Intl.DateTimeFormatOptions) => (instant: string) =>

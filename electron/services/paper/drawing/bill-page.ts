@@ -1,4 +1,4 @@
-import type { BillPaper, Sum } from '../documents/bill'
+import type { BillDocument, TotalLine } from '../documents/bill'
 import { wordingOf } from '../documents/wording'
 import { ink, type Pen } from './pen'
 
@@ -14,7 +14,7 @@ const sums = { x: left + width * 0.5, width: width * 0.5 }
 const label = { size: 8, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
 /** Draws a receipt or an invoice, on as many pages as it takes; `nextPage` gives a pen for each. */
-export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
+export function drawBill(nextPage: () => Pen, paper: BillDocument): void {
   const begin = (n: number) => {
     const pen = nextPage()
     pen.box(0, 0, billPage.width, billPage.height, '#ffffff')
@@ -58,7 +58,7 @@ export function drawBill(nextPage: () => Pen, paper: BillPaper): void {
   }
 }
 
-function drawHead(pen: Pen, paper: BillPaper): number {
+function drawHead(pen: Pen, paper: BillDocument): number {
   const { text } = wordingOf(paper.venue)
   const { venue, title, number, copy, facts, billTo } = paper
   pen.line(venue.name, left, 66, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
@@ -100,7 +100,7 @@ function drawHead(pen: Pen, paper: BillPaper): number {
   return y + 62
 }
 
-function drawColumns(pen: Pen, paper: BillPaper, y: number): number {
+function drawColumns(pen: Pen, paper: BillDocument, y: number): number {
   const { text } = wordingOf(paper.venue)
   pen.box(left, y - 14, width, 22, ink.ground, 4)
   pen.line(text.quantity.toUpperCase(), left + 8, y, 30, label)
@@ -110,7 +110,7 @@ function drawColumns(pen: Pen, paper: BillPaper, y: number): number {
   return y + 26
 }
 
-function drawItem(pen: Pen, item: BillPaper['items'][number], y: number): number {
+function drawItem(pen: Pen, item: BillDocument['items'][number], y: number): number {
   const figure = { size: 10.5, align: 'right' as const }
   pen.line(String(item.quantity), left + 8, y, 32, { size: 10.5, weight: 600 })
   const named = pen.lines(
@@ -126,14 +126,14 @@ function drawItem(pen: Pen, item: BillPaper['items'][number], y: number): number
   return foot + 28
 }
 
-function drawSum(pen: Pen, { name, amount }: Sum, y: number, style: { size: number; color: string }): number {
+function drawSum(pen: Pen, { name, amount }: TotalLine, y: number, style: { size: number; color: string }): number {
   const paid = pen.measure(amount, style)
   pen.line(name, sums.x, y, sums.width - paid - 20, style)
   pen.line(amount, sums.x, y, sums.width - 8, { ...style, align: 'right' })
   return y + style.size + 8
 }
 
-function drawTotal(pen: Pen, { total, venue }: BillPaper, y: number): number {
+function drawTotal(pen: Pen, { total, venue }: BillDocument, y: number): number {
   pen.box(sums.x - 12, y - 6, sums.width + 12, 32, ink.ground, 4)
   pen.line(total.name, sums.x, y + 15, 120, { size: 12, weight: 700 })
   pen.line(total.amount, sums.x, y + 15, sums.width - 8, {
@@ -145,7 +145,7 @@ function drawTotal(pen: Pen, { total, venue }: BillPaper, y: number): number {
   return y + 48
 }
 
-function drawFoot(pen: Pen, { venue, closing, code, copy, madeWith }: BillPaper, page: number): void {
+function drawFoot(pen: Pen, { venue, closing, code, copy, madeWith }: BillDocument, page: number): void {
   const y = billPage.height - 64
   pen.code(code, left, y, 36)
   pen.lines(

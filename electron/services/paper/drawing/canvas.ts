@@ -7,7 +7,7 @@ import { fontFolders, fontsIn } from './system-fonts'
 import { directionOf, plain } from './words'
 
 /** What is drawn on: a page of a PDF or a picture. */
-export type Sheet = ReturnType<PDFDocument['beginPage']>
+export type PdfPageCanvas = ReturnType<PDFDocument['beginPage']>
 
 export interface Font {
   /** In the sheet's units. */
@@ -56,7 +56,7 @@ async function load(): Promise<Loaded> {
 }
 
 /** Sets a sheet up to write `text` from its left end. @returns the text to write, with a box for each missing letter */
-export function setFont(sheet: Sheet, text: string, { size, weight = 400, spacing = 0 }: Font): string {
+export function setFont(sheet: PdfPageCanvas, text: string, { size, weight = 400, spacing = 0 }: Font): string {
   const { families, shown } = loaded.fallback(text, weight)
   // The weight in `font` thickens a font that has no bold face. Only the variation selects a variable font's weight.
   sheet.font = cssFont(weight, size, families)
@@ -70,7 +70,7 @@ export function setFont(sheet: Sheet, text: string, { size, weight = 400, spacin
   return shown
 }
 
-export const widthOf = (sheet: Sheet, text: string, font: Font): number =>
+export const widthOf = (sheet: PdfPageCanvas, text: string, font: Font): number =>
   sheet.measureText(setFont(sheet, text, font)).width
 
 /** A canvas that gives what is written on it as the paths of an SVG. */

@@ -1,8 +1,8 @@
-import type { PaperLine } from '#shared/drawers/paper/index'
+import type { DocumentLine } from '#shared/drawers/paper/index'
 import { sum } from '#shared/orders/worth'
-import type { HeadedPaper } from '../documents/drawer'
+import type { HeadedDocument } from '../documents/drawer'
 import { billPage } from './bill-page'
-import { ink, type Pen, type Style } from './pen'
+import { ink, type Pen, type TextStyle } from './pen'
 import { wrapped } from './words'
 
 const left = 48
@@ -14,9 +14,9 @@ const bottom = 790
 const lead = 13
 const titleHeight = 22
 const signersHeight = 64
-const small: Style = { size: 8, color: ink.faint }
+const small: TextStyle = { size: 8, color: ink.faint }
 
-const looks: Record<NonNullable<PaperLine['look']> | 'plain', Style> = {
+const looks: Record<NonNullable<DocumentLine['look']> | 'plain', TextStyle> = {
   plain: { size: 9 },
   head: { size: 9, weight: 600 },
   sum: { size: 9, weight: 700 },
@@ -25,7 +25,7 @@ const looks: Record<NonNullable<PaperLine['look']> | 'plain', Style> = {
 }
 
 /** How the sections are set: in how many columns, and how large. */
-interface Layout {
+interface DrawerPageLayout {
   columns: number
   scale: number
 }
@@ -35,18 +35,18 @@ const layouts = [
   { columns: 2, scale: 1 },
   { columns: 3, scale: 0.85 },
   { columns: 3, scale: 0.72 },
-] as const satisfies Layout[]
+] as const satisfies DrawerPageLayout[]
 
-const columnOf = ({ columns, scale }: Layout) => (width - (columns - 1) * gap * scale) / columns
+const columnOf = ({ columns, scale }: DrawerPageLayout) => (width - (columns - 1) * gap * scale) / columns
 
 /** A section's title, or one of its lines, at its place. */
-type Placed = { page: number; x: number; y: number } & ({ title: string } | { line: PaperLine })
+type PositionedLine = { page: number; x: number; y: number } & ({ title: string } | { line: DocumentLine })
 
 /**
  * Draws a paper of the drawer on one page, with the lines for signatures. Only the details of a very long shift go on
  * to further pages; `nextPage` gives a pen for each.
  */
-export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedPaper): void {
+export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedDocument): void {
   let page = 1
   let pen = beginPage(nextPage(), paper, page)
   const top = drawHead(pen, paper)
@@ -65,13 +65,13 @@ export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedPaper): void {
   }
 }
 
-function place(pen: Pen, { sections, signers }: HeadedPaper, top: number, layout: Layout): Placed[] {
+function place(pen: Pen, { sections, signers }: HeadedDocument, top: number, layout: DrawerPageLayout): PositionedLine[] {
   const { columns, scale } = layout
-  const heightOf = (line: PaperLine) => rowsOf(pen, line, layout).length * lead * scale
+  const heightOf = (line: DocumentLine) => rowsOf(pen, line, layout).length * lead * scale
   const heights = sections.map(({ lines }) => sum(lines.map(heightOf)) + (titleHeight + 6) * scale)
   /** A short paper is shared evenly between its columns. */
   const even = top + sum(heights) / columns
-  const placed: Placed[] = []
+  const placed: PositionedLine[] = []
   let [page, at, y] = [1, 0, top]
   const isFull = (height: number) =>
     y + height > bottom - (page === 1 && signers.length > 0 ? signersHeight : 0)
@@ -80,7 +80,7 @@ function place(pen: Pen, { sections, signers }: HeadedPaper, top: number, layout
     if (at === 0) page++
     y = page === 1 ? top : 56
   }
-  const put = (what: { title: string } | { line: PaperLine }, height: number) => {
+  const put = (what: { title: string } | { line: DocumentLine }, height: number) => {
     placed.push({ page, x: left + at * (columnOf(layout) + gap * scale), y, ...what })
     y += height
   }
@@ -102,7 +102,7 @@ function place(pen: Pen, { sections, signers }: HeadedPaper, top: number, layout
   return placed
 }
 
-function beginPage(pen: Pen, { venue, title, number, copy }: HeadedPaper, page: number): Pen {
+function beginPage(pen: Pen, { venue, title, number, copy }: HeadedDocument, page: number): Pen {
   pen.box(0, 0, billPage.width, billPage.height, '#ffffff')
   pen.box(0, 0, billPage.width, 8, venue.accent)
   const y = billPage.height - 28
@@ -112,7 +112,7 @@ function beginPage(pen: Pen, { venue, title, number, copy }: HeadedPaper, page: 
   return pen
 }
 
-function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts }: HeadedPaper): number {
+function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts }: HeadedDocument): number {
   pen.line(venue.name, left, 56, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
   pen.line(title, left, 56, width, { size: 17, weight: 700, align: 'right', color: venue.accent })
   pen.line(copy ? `${copy} · ${number}` : number, left, 74, width, { size: 12, weight: 700, align: 'right' })
@@ -136,7 +136,7 @@ function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts
   return y + rows * lead + 34
 }
 
-function drawTitle(pen: Pen, { title, x, y }: Placed & { title: string }, layout: Layout): void {
+function drawTitle(pen: Pen, { title, x, y }: PositionedLine & { title: string }, layout: DrawerPageLayout): void {
   pen.line(title.toUpperCase(), x, y, columnOf(layout), {
     ...small,
     size: 8 * layout.scale,
@@ -146,13 +146,13 @@ function drawTitle(pen: Pen, { title, x, y }: Placed & { title: string }, layout
   pen.rule(x, y + 5 * layout.scale, columnOf(layout))
 }
 
-function styleOf({ look }: PaperLine, { scale }: Layout): Style {
+function styleOf({ look }: DocumentLine, { scale }: DrawerPageLayout): TextStyle {
   const style = looks[look ?? 'plain']
   return { ...style, size: style.size * scale }
 }
 
 /** A line's label, wrapped into the room that its value leaves. */
-function rowsOf(pen: Pen, line: PaperLine, layout: Layout): string[] {
+function rowsOf(pen: Pen, line: DocumentLine, layout: DrawerPageLayout): string[] {
   const { label, count, value, look } = line
   if (look === 'code') return label.match(/.{1,32}/g) ?? []
   const style = styleOf(line, layout)
@@ -160,7 +160,7 @@ function rowsOf(pen: Pen, line: PaperLine, layout: Layout): string[] {
   return wrapped(count ? `${count} × ${label}` : label, room, 20, text => pen.measure(text, style))
 }
 
-function drawLine(pen: Pen, { line, x, y }: Placed & { line: PaperLine }, layout: Layout): void {
+function drawLine(pen: Pen, { line, x, y }: PositionedLine & { line: DocumentLine }, layout: DrawerPageLayout): void {
   const style = styleOf(line, layout)
   for (const [n, row] of rowsOf(pen, line, layout).entries())
     pen.line(row, x, y + n * lead * layout.scale, columnOf(layout), { ...style, align: 'left' })

@@ -1,19 +1,19 @@
 import { setImmediate as breathe } from 'node:timers/promises'
-import type { GiftPaper } from '../documents/gift'
-import type { TicketPaper } from '../documents/ticket'
+import type { GiftCardDocument } from '../documents/gift'
+import type { TicketDocument } from '../documents/ticket'
 import type { Printable } from '../printable'
 import { billPage, drawBill } from './bill-page'
 import { drawDrawerPaper } from './drawer-page'
 import { drawMark } from './mark'
-import type { Drawing } from './pages'
+import type { PageRenderer } from './pages'
 import type { Pen } from './pen'
 import { drawCut, drawGift, drawTicket, ticketPage } from './ticket-page'
 
-export const isGift = (paper: TicketPaper | GiftPaper): paper is GiftPaper => 'amount' in paper
+export const isGift = (paper: TicketDocument | GiftCardDocument): paper is GiftCardDocument => 'amount' in paper
 
 /** Tickets and gift cards, so many of them below each other on a page. */
 export const ticketsDrawing =
-  (papers: readonly (TicketPaper | GiftPaper)[], perPage: number): Drawing =>
+  (papers: readonly (TicketDocument | GiftCardDocument)[], perPage: number): PageRenderer =>
   async nextPage => {
     const { width, height } = ticketPage
     for (let at = 0; at < papers.length; at += perPage) {
@@ -33,11 +33,11 @@ export const ticketsDrawing =
     }
   }
 
-export type A4Paper = Extract<Printable, { is: 'bill' | 'drawer' }>
+export type A4Document = Extract<Printable, { is: 'bill' | 'drawer' }>
 
 /** A receipt, an invoice or a paper of the drawer, on pages of A4. */
 export const a4Drawing =
-  ({ is, paper }: A4Paper): Drawing =>
+  ({ is, paper }: A4Document): PageRenderer =>
   nextPage => {
     let pen: Pen | undefined
     const mark = () => pen && drawMark(pen, billPage, paper.venue.mark)

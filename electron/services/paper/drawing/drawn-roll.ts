@@ -1,14 +1,14 @@
 import type { Roll, RollStyle } from '../roll/roll'
 import { type RollWidth, rollWidth } from '../roll/width'
 import { loadCanvas } from './canvas'
-import type { Drawing } from './pages'
-import { createPen, modulesOf, type Pen, type Style } from './pen'
+import type { PageRenderer } from './pages'
+import { createPen, modulesOf, type Pen, type TextStyle } from './pen'
 import { lettersOf, wrapped } from './words'
 
 /** A roll that is drawn, for a printer that the system drives. It counts in that printer's dots. */
 export interface DrawnRoll extends Roll {
   /** Breaks the roll between two lines, into pages of about one height, none higher than `mostDots`. */
-  pages(mostDots: number): { heightDots: number; draw: Drawing }
+  pages(mostDots: number): { heightDots: number; draw: PageRenderer }
 }
 
 /** Something across the roll, which no page break divides. */
@@ -25,7 +25,7 @@ const [black, white] = ['#000000', '#ffffff']
 
 const heightOf = (size: number) => size * letterDots + 9
 const footOf = (size: number) => size * letterDots * 0.86 + 4
-const styleOf = ({ size = 1, bold, align, invert }: RollStyle): Style => ({
+const styleOf = ({ size = 1, bold, align, invert }: RollStyle): TextStyle => ({
   size: size * letterDots,
   weight: bold ? 700 : 500,
   color: invert ? white : black,
@@ -40,7 +40,7 @@ export async function drawnRoll(width: RollWidth): Promise<DrawnRoll> {
   const strips: Strip[] = []
   const add = (height: number, draw: Strip['draw'] = () => {}) => void strips.push({ height, draw })
   /** Smaller letters, if the text needs more room than this. */
-  const shrunk = (text: string, style: Style, room: number): Style => ({
+  const shrunk = (text: string, style: TextStyle, room: number): TextStyle => ({
     ...style,
     size: style.size * Math.min(1, (0.98 * room) / measure(text, style)),
   })

@@ -1,13 +1,13 @@
 import type { SvgCanvas } from '@napi-rs/canvas'
 import { createSvgCanvas } from './canvas'
-import type { Pages } from './pages'
+import type { PdfPages } from './pages'
 import { createPen } from './pen'
 
 /**
  * Pages as a document for Chromium to print. Its letters are shapes, so a printer's driver needs no font, and nobody's
  * text stands in its markup. A page that the printer's paper has no room for shrinks. Load the fonts for its words first.
  */
-export async function htmlOf({ title, width, height, draw }: Pages): Promise<string> {
+export async function htmlOf({ title, width, height, draw }: PdfPages): Promise<string> {
   const canvases: SvgCanvas[] = []
   await draw(() => {
     const canvas = createSvgCanvas(Math.ceil(width), Math.ceil(height))

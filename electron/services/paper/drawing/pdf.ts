@@ -1,17 +1,17 @@
-import type { BillPaper } from '../documents/bill'
-import type { HeadedPaper } from '../documents/drawer'
-import type { GiftPaper } from '../documents/gift'
-import type { TicketPaper } from '../documents/ticket'
+import type { BillDocument } from '../documents/bill'
+import type { HeadedDocument } from '../documents/drawer'
+import type { GiftCardDocument } from '../documents/gift'
+import type { TicketDocument } from '../documents/ticket'
 import { billPage } from './bill-page'
 import { loadCanvas } from './canvas'
-import { type A4Paper, a4Drawing, isGift, ticketsDrawing } from './drawings'
-import type { Pages } from './pages'
+import { type A4Document, a4Drawing, isGift, ticketsDrawing } from './drawings'
+import type { PdfPages } from './pages'
 import { createPen } from './pen'
 import { createShapedLines } from './shaped-lines'
 import { ticketPage, ticketsOnSheet } from './ticket-page'
 
 /** Pages as a PDF, whose text can be selected, searched and read out. Load the fonts for its words first. */
-export async function pdfOf({ title, author = '', width, height, draw }: Pages): Promise<Buffer> {
+export async function pdfOf({ title, author = '', width, height, draw }: PdfPages): Promise<Buffer> {
   const { PDFDocument } = await loadCanvas('')
   const document = new PDFDocument({ title, author, creator: 'TickETCD Box Office' })
   const shaped = createShapedLines()
@@ -26,7 +26,7 @@ export async function pdfOf({ title, author = '', width, height, draw }: Pages):
 
 /** A document with one ticket or gift card a page; on `sheets`, three on a page of A4, to be cut. */
 export async function ticketsPdf(
-  papers: readonly (TicketPaper | GiftPaper)[],
+  papers: readonly (TicketDocument | GiftCardDocument)[],
   sheets = false,
 ): Promise<Buffer> {
   await loadCanvas(JSON.stringify(papers))
@@ -45,12 +45,12 @@ export async function ticketsPdf(
 }
 
 /** A receipt or an invoice on A4. */
-export const billPdf = (paper: BillPaper): Promise<Buffer> => a4Pdf({ is: 'bill', paper })
+export const billPdf = (paper: BillDocument): Promise<Buffer> => a4Pdf({ is: 'bill', paper })
 
 /** An X or Z report, a provisional count or a slip on A4. */
-export const drawerPdf = (paper: HeadedPaper): Promise<Buffer> => a4Pdf({ is: 'drawer', paper })
+export const drawerPdf = (paper: HeadedDocument): Promise<Buffer> => a4Pdf({ is: 'drawer', paper })
 
-async function a4Pdf(printable: A4Paper): Promise<Buffer> {
+async function a4Pdf(printable: A4Document): Promise<Buffer> {
   const { title, number, venue } = printable.paper
   await loadCanvas(JSON.stringify(printable.paper))
   return pdfOf({ title: `${title} ${number}`, author: venue.name, ...billPage, draw: a4Drawing(printable) })

@@ -1,5 +1,5 @@
 import { encodeQR } from 'qr'
-import { type Font, type Sheet, setFont, widthOf } from './canvas'
+import { type Font, type PdfPageCanvas, setFont, widthOf } from './canvas'
 import { isSimple } from './own-fonts'
 import type { ShapedLines } from './shaped-lines'
 import { directionOf, fitted, plain, wrapped } from './words'
@@ -12,7 +12,7 @@ export const ink = {
   ground: '#f4f6f9',
 }
 
-export interface Style extends Font {
+export interface TextStyle extends Font {
   color?: string
   /** The default is `start`: the side on which the text's script begins. */
   align?: 'start' | 'left' | 'right' | 'center'
@@ -22,17 +22,17 @@ export interface Style extends Font {
 
 /** Writes on a sheet. Every text is fitted into a width and follows its script's direction. */
 export interface Pen {
-  readonly sheet: Sheet
+  readonly sheet: PdfPageCanvas
   /** One line with its baseline at `y`. @returns how wide it is. */
-  line(text: string, x: number, y: number, width: number, style: Style): number
+  line(text: string, x: number, y: number, width: number, style: TextStyle): number
   /** At most `most` lines, `lead` apart, the first with its baseline at `y`. @returns the last baseline. */
   lines(
     text: string,
     at: { x: number; y: number; width: number; most: number; lead: number },
-    style: Style,
+    style: TextStyle,
   ): number
   /** How wide `text` would be. */
-  measure(text: string, style: Style): number
+  measure(text: string, style: TextStyle): number
   box(x: number, y: number, width: number, height: number, color: string, radius?: number): void
   rule(x: number, y: number, width: number, color?: string): void
   /** A QR code with medium error correction. `size` is its edge length without the quiet zone. */
@@ -46,10 +46,10 @@ export const modulesOf = (text: string): boolean[][] =>
     .map(row => row.slice(1, -1))
 
 /** On a page of a PDF, the lines that are not simple go to the document's `shaped` lines. */
-export function createPen(sheet: Sheet, shaped?: ShapedLines): Pen {
-  const measuring = (style: Style) => (text: string) => widthOf(sheet, text, style)
+export function createPen(sheet: PdfPageCanvas, shaped?: ShapedLines): Pen {
+  const measuring = (style: TextStyle) => (text: string) => widthOf(sheet, text, style)
   /** @returns how wide the text is. */
-  const write = (text: string, x: number, y: number, width: number, style: Style) => {
+  const write = (text: string, x: number, y: number, width: number, style: TextStyle) => {
     const { align = 'start', color = ink.strong } = style
     const side = align === 'start' ? (directionOf(text) === 'rtl' ? 'right' : 'left') : align
     const taken = widthOf(sheet, text, style)

@@ -1,9 +1,9 @@
-import type { Font, Sheet } from './canvas'
+import type { Font, PdfPageCanvas } from './canvas'
 import { addHiddenText, type HiddenText } from './hidden-text'
 import { outlineOf } from './outline'
 import { objectsOf, type PdfObjects, packed, unpacked } from './pdf-objects'
 
-interface Line {
+interface ShapedLine {
   text: string
   font: Font
   width: number
@@ -16,7 +16,7 @@ interface Line {
  */
 export interface ShapedLines {
   /** Marks the place of a line, which gets the sheet's colour. */
-  add(sheet: Sheet, line: Line, x: number, y: number): void
+  add(sheet: PdfPageCanvas, line: ShapedLine, x: number, y: number): void
   writeInto(pdf: Buffer): Promise<Buffer>
 }
 
@@ -26,7 +26,7 @@ const marks = /^0 0 (\d+) \.0009765625 re\nf$/gm
 
 export function createShapedLines(): ShapedLines {
   /** The tickets of an order share most of their lines, and the document holds each once. */
-  const lines = new Map<string, Line & { number: number }>()
+  const lines = new Map<string, ShapedLine & { number: number }>()
   return {
     add(sheet, line, x, y) {
       const key = JSON.stringify(line)
@@ -41,7 +41,7 @@ export function createShapedLines(): ShapedLines {
   }
 }
 
-async function replaceMarks(objects: PdfObjects, lines: readonly Line[]): Promise<Buffer> {
+async function replaceMarks(objects: PdfObjects, lines: readonly ShapedLine[]): Promise<Buffer> {
   const { bodies, add } = objects
   const hidden = await addHiddenText(
     objects,

@@ -1,11 +1,11 @@
 import { noRow } from '#shared/halls/place-label'
-import type { GiftPaper } from '../documents/gift'
-import type { TicketPaper } from '../documents/ticket'
+import type { GiftCardDocument } from '../documents/gift'
+import type { TicketDocument } from '../documents/ticket'
 import { footOf, usualPlaceOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import { isGift } from './drawings'
 import { drawMark } from './mark'
-import type { Pen, Style } from './pen'
+import type { Pen, TextStyle } from './pen'
 
 /** The layout is this high, and at least this wide. It grows with the stock. */
 const [high, narrowest] = [144, 290]
@@ -14,13 +14,13 @@ const codeSize = 92
 const black = '#000000'
 
 /** The part of the layout left of the code, and where the code begins. */
-interface Room {
+interface TicketStockSpace {
   width: number
   codeX: number
 }
 
 /** Draws a ticket or a gift card on stock of this size, in black alone, as thermal printers need it. */
-export function drawOnStock(pen: Pen, paper: TicketPaper | GiftPaper, width: number, height: number): void {
+export function drawOnStock(pen: Pen, paper: TicketDocument | GiftCardDocument, width: number, height: number): void {
   const scale = Math.min(height / high, width / narrowest)
   pen.sheet.translate(0, (height - high * scale) / 2)
   pen.sheet.scale(scale, scale)
@@ -36,16 +36,16 @@ export function drawOnStock(pen: Pen, paper: TicketPaper | GiftPaper, width: num
 }
 
 /** Letters so small that the text fits the width, as long as they can be read. */
-function shrunk(pen: Pen, text: string, width: number, look: Style): Style {
+function shrunk(pen: Pen, text: string, width: number, look: TextStyle): TextStyle {
   const style = { weight: 500 as const, color: black, ...look }
   const fits = (style.size * width * 0.98) / pen.measure(text, style)
   return { ...style, size: Math.max(5.5, Math.min(style.size, fits)) }
 }
 
-const write = (pen: Pen, text: string, x: number, y: number, width: number, look: Style): number =>
+const write = (pen: Pen, text: string, x: number, y: number, width: number, look: TextStyle): number =>
   pen.line(text, x, y, width, shrunk(pen, text, width, look))
 
-function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void {
+function drawTicket(pen: Pen, paper: TicketDocument, { width, codeX }: TicketStockSpace): void {
   const { text } = wordingOf(paper.venue)
   const { eventName, issue } = paper
   write(pen, paper.byline, margin, 26, width, { size: 7 })
@@ -77,7 +77,7 @@ function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void 
 }
 
 /** A season card's seat and dates. Many dates stand in two columns. */
-function drawDates(pen: Pen, paper: TicketPaper, dates: readonly string[], width: number): void {
+function drawDates(pen: Pen, paper: TicketDocument, dates: readonly string[], width: number): void {
   write(pen, usualPlaceOf(paper), margin, 53, width, { size: 9.5, weight: 700 })
   const columns = dates.length > 8 ? 2 : 1
   const rows = Math.ceil(dates.length / columns)
@@ -93,7 +93,7 @@ function drawDates(pen: Pen, paper: TicketPaper, dates: readonly string[], width
 }
 
 /** Where to go, in the largest letters of the paper. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, venue }: TicketPaper, width: number): void {
+function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, venue }: TicketDocument, width: number): void {
   const { forDoor } = wordingOf(venue)
   const details = [
     ...(seat && seat.row !== noRow ? [[forDoor('row'), seat.row] as const] : []),
@@ -116,7 +116,7 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, venue }: Ticket
   }
 }
 
-function drawGift(pen: Pen, paper: GiftPaper, { width, codeX }: Room): void {
+function drawGift(pen: Pen, paper: GiftCardDocument, { width, codeX }: TicketStockSpace): void {
   write(pen, paper.title, margin, 42, width, { size: 16, weight: 800 })
   write(pen, paper.amount, margin, 78, width, { size: 32, weight: 800 })
   pen.lines(paper.note, { x: margin, y: 94, width, most: 3, lead: 9 }, { size: 7, weight: 500, color: black })

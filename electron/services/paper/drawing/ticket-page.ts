@@ -1,9 +1,9 @@
 import { noRow } from '#shared/halls/place-label'
-import type { GiftPaper } from '../documents/gift'
-import type { TicketPaper } from '../documents/ticket'
+import type { GiftCardDocument } from '../documents/gift'
+import type { TicketDocument } from '../documents/ticket'
 import { footOf, usualPlaceOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
-import type { Sheet } from './canvas'
+import type { PdfPageCanvas } from './canvas'
 import { ink, type Pen } from './pen'
 
 /** A third of A4, in points: it goes into a long envelope, and onto a telephone. */
@@ -18,7 +18,7 @@ const stub = 430
 const right = ticketPage.width - 22
 
 /** Draws a ticket over a whole page. */
-export function drawTicket(pen: Pen, paper: TicketPaper): void {
+export function drawTicket(pen: Pen, paper: TicketDocument): void {
   const { width, height } = ticketPage
   pen.box(0, 0, width, height, '#ffffff')
   drawBand(pen, paper)
@@ -33,7 +33,7 @@ export function drawTicket(pen: Pen, paper: TicketPaper): void {
 }
 
 /** A season card has its usual seat in one line, and its dates below it. */
-function drawCard(pen: Pen, paper: TicketPaper, dates: readonly string[]): void {
+function drawCard(pen: Pen, paper: TicketDocument, dates: readonly string[]): void {
   const width = stub - left - 20
   pen.line(paper.byline, left, 24, width, { size: 10, weight: 600, color: ink.soft })
   pen.line(paper.eventName, left, 46, width, { size: 20, weight: 800, spacing: -0.5 })
@@ -44,7 +44,7 @@ function drawCard(pen: Pen, paper: TicketPaper, dates: readonly string[]): void 
 }
 
 /** Draws a gift card over a page of a ticket's size. */
-export function drawGift(pen: Pen, paper: GiftPaper): void {
+export function drawGift(pen: Pen, paper: GiftCardDocument): void {
   const { venue, title, amount, code, orderNumber, issued, note } = paper
   const width = stub - left - 20
   pen.box(0, 0, ticketPage.width, ticketPage.height, '#ffffff')
@@ -62,11 +62,11 @@ export function drawGift(pen: Pen, paper: GiftPaper): void {
 }
 
 /** Where a sheet is cut above a ticket. */
-export function drawCut(sheet: Sheet): void {
+export function drawCut(sheet: PdfPageCanvas): void {
   dashed(sheet, [0, 0], [ticketPage.width, 0])
 }
 
-function dashed(sheet: Sheet, [fromX, fromY]: [number, number], [toX, toY]: [number, number]): void {
+function dashed(sheet: PdfPageCanvas, [fromX, fromY]: [number, number], [toX, toY]: [number, number]): void {
   sheet.strokeStyle = ink.line
   sheet.lineWidth = 1
   sheet.setLineDash([3, 4])
@@ -77,7 +77,7 @@ function dashed(sheet: Sheet, [fromX, fromY]: [number, number], [toX, toY]: [num
   sheet.setLineDash([])
 }
 
-function drawBand({ sheet, box, line }: Pen, { venue: { name, accent } }: TicketPaper | GiftPaper): void {
+function drawBand({ sheet, box, line }: Pen, { venue: { name, accent } }: TicketDocument | GiftCardDocument): void {
   const { height } = ticketPage
   box(0, 0, band, height, accent)
   sheet.save()
@@ -105,7 +105,7 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: TicketPaper): void {
+function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: TicketDocument): void {
   const { text, forDoor } = wordingOf(venue)
   const width = stub - left - 20
   if (byline) pen.line(byline, left, 29, width, { size: 10, weight: 600, color: ink.soft })
@@ -128,7 +128,7 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: Tic
 }
 
 /** Under the date. A long name and address get smaller letters and a second line. */
-function drawLocation(pen: Pen, { location, awayAddress }: TicketPaper): void {
+function drawLocation(pen: Pen, { location, awayAddress }: TicketDocument): void {
   const width = stub - left - 20
   const where = [location, awayAddress].filter(Boolean).join(', ')
   const style = { size: 12, weight: 600 as const }
@@ -137,7 +137,7 @@ function drawLocation(pen: Pen, { location, awayAddress }: TicketPaper): void {
 }
 
 /** Where to go, in the largest letters of the paper. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue }: TicketPaper): void {
+function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue }: TicketDocument): void {
   const { forDoor } = wordingOf(venue)
   const y = 158
   const gap = 14
@@ -167,7 +167,7 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue 
   }
 }
 
-function drawFoot(pen: Pen, paper: TicketPaper): void {
+function drawFoot(pen: Pen, paper: TicketDocument): void {
   const { venue, ticketName, priceName, price } = paper
   const width = stub - left - 20
   const paid = pen.measure(price, { size: 11, weight: 700 })
@@ -178,7 +178,7 @@ function drawFoot(pen: Pen, paper: TicketPaper): void {
   pen.line(footOf(paper), left, 269, width, { size: 7.5, color: ink.faint })
 }
 
-function drawStub(pen: Pen, paper: TicketPaper): void {
+function drawStub(pen: Pen, paper: TicketDocument): void {
   const { text } = wordingOf(paper.venue)
   const { height } = ticketPage
   // Where it is torn: a notch at either end.

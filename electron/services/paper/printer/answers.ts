@@ -1,7 +1,7 @@
-import type { Question } from './commands'
+import type { PrinterStatusQuery } from './commands'
 
 /** What a printer says in answer to one of our commands. `rubbish`: no receipt printer says this. */
-export type Answer =
+export type PrinterResponse =
   | { is: 'status'; byte: number }
   | { is: 'confirmation'; paperLow: boolean }
   | { is: 'model'; name: string }
@@ -30,7 +30,7 @@ const longestBlock = 84
  * Makes a reader for the bytes of one connection, however they are split into packets. It drops what a printer says
  * by itself: automatic status messages, notices, and XON and XOFF, which may stand inside another message.
  */
-export function createAnswerReader(): (packet: Uint8Array) => Answer[] {
+export function createAnswerReader(): (packet: Uint8Array) => PrinterResponse[] {
   let begun: number[] = []
   return packet =>
     [...packet].flatMap(byte => {
@@ -43,7 +43,7 @@ export function createAnswerReader(): (packet: Uint8Array) => Answer[] {
 }
 
 /** @returns undefined while the message is not complete */
-function answersIn([first = 0, ...rest]: readonly number[]): Answer[] | undefined {
+function answersIn([first = 0, ...rest]: readonly number[]): PrinterResponse[] | undefined {
   if (isStatus(first)) return [{ is: 'status', byte: first }]
   if (isPlain(first)) return [{ is: 'confirmation', paperLow: (first & 0x03) !== 0 }]
   if (beginsAutomaticStatus(first) && rest.every(isPlain)) return rest.length < 3 ? undefined : []
@@ -53,7 +53,7 @@ function answersIn([first = 0, ...rest]: readonly number[]): Answer[] | undefine
 }
 
 /** What `byte` means as the answer to `question`. */
-export function statusOf(question: Question, byte: number): PrinterStatus {
+export function statusOf(question: PrinterStatusQuery, byte: number): PrinterStatus {
   if (question === 'paper')
     return { paperLow: (byte & 0x0c) !== 0, ...((byte & 0x60) !== 0 && { problem: 'out-of-paper' }) }
   if (byte & 0x20) return { problem: 'out-of-paper' }

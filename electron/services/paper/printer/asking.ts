@@ -1,5 +1,5 @@
 import type { PrinterStatus } from './answers'
-import type { Question } from './commands'
+import type { PrinterStatusQuery } from './commands'
 import type { Conversation } from './conversation'
 
 /** A little over a second, so that the network cannot bring two questions closer together than one. */
@@ -9,21 +9,21 @@ export const askEveryMs = 1_100
  * Asks one printer for its status, at most once a second over all jobs and connections. Callers within that second
  * share the answer, which is undefined if the printer gave none.
  */
-export interface Asking {
+export interface PrinterStatusPoller {
   /** The answer of this second; asks if there is none. */
   recent(talk: Conversation): Promise<PrinterStatus | undefined>
   /** Waits until the printer may be asked again, and asks. */
-  next(talk: Conversation, signal?: AbortSignal, question?: Question): Promise<PrinterStatus | undefined>
+  next(talk: Conversation, signal?: AbortSignal, question?: PrinterStatusQuery): Promise<PrinterStatus | undefined>
   /** Drops the last answer, because the printer has failed since. */
   forget(): void
 }
 
-export function createAsking(): Asking {
+export function createAsking(): PrinterStatusPoller {
   let askedAt = Number.NEGATIVE_INFINITY
   let answer: Promise<PrinterStatus | undefined> | undefined
   const dueInMs = () => askedAt + askEveryMs - performance.now()
 
-  const next: Asking['next'] = async (talk, signal, question = 'stop') => {
+  const next: PrinterStatusPoller['next'] = async (talk, signal, question = 'stop') => {
     if (!talk.isTwoWay) return undefined
     await talk.pause(dueInMs(), signal)
     if (dueInMs() > 0) return recent(talk)
@@ -31,7 +31,7 @@ export function createAsking(): Asking {
     answer = talk.askStatus(question)
     return answer
   }
-  const recent: Asking['recent'] = talk => (answer && dueInMs() > 0 ? answer : next(talk))
+  const recent: PrinterStatusPoller['recent'] = talk => (answer && dueInMs() > 0 ? answer : next(talk))
 
   return {
     recent,

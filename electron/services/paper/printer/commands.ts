@@ -4,7 +4,7 @@
 
 /** The real-time questions (DLE EOT): why the printer has stopped, and what its paper sensors see. */
 export const statusQuestions = { stop: Uint8Array.of(0x10, 0x04, 2), paper: Uint8Array.of(0x10, 0x04, 4) }
-export type Question = keyof typeof statusQuestions
+export type PrinterStatusQuery = keyof typeof statusQuestions
 
 /** GS r 1. The printer confirms this mark when it has printed everything before it. */
 export const mark = Uint8Array.of(0x1d, 0x72, 1)

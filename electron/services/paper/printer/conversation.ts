@@ -1,10 +1,10 @@
 import type { DirectAddress } from '#shared/paper/printer'
-import { type Answer, createAnswerReader, type PrinterStatus, statusOf } from './answers'
-import { mark, modelQuestion, type Question, statusQuestions } from './commands'
-import { type Line, openLine, PrinterFailure } from './line'
+import { type PrinterResponse, createAnswerReader, type PrinterStatus, statusOf } from './answers'
+import { mark, modelQuestion, type PrinterStatusQuery, statusQuestions } from './commands'
+import { type PrinterConnection, openLine, PrinterFailure } from './line'
 
 /** What the till has learned about a printer. A missing field has not been found out yet. */
-export interface Known {
+export interface PrinterTraits {
   /** It answers status questions, so it knows real-time commands. */
   tellsStatus?: boolean
   /** It confirms marks. */
@@ -29,20 +29,20 @@ export class Conversation {
   unsent = 0
   /** Why the connection is of no more use. Every method that waits throws it. */
   failure: PrinterFailure | undefined
-  readonly known: Known
-  #line!: Line
+  readonly known: PrinterTraits
+  #line!: PrinterConnection
   #read = createAnswerReader()
   #statusByte: number | undefined
   #awaitsModel = false
   #modelsTold = 0
   readonly #waiting = new Set<() => void>()
 
-  private constructor(known: Known) {
+  private constructor(known: PrinterTraits) {
     this.known = known
   }
 
   /** @throws PrinterFailure */
-  static async open(address: DirectAddress, known: Known): Promise<Conversation> {
+  static async open(address: DirectAddress, known: PrinterTraits): Promise<Conversation> {
     const talk = new Conversation(known)
     talk.#line = await openLine(address, {
       heard: packet => talk.#hear(talk.#read(packet)),
@@ -72,7 +72,7 @@ export class Conversation {
   }
 
   /** @returns undefined if the printer does not answer. Nobody waits for a printer that has never answered. */
-  async askStatus(question: Question): Promise<PrinterStatus | undefined> {
+  async askStatus(question: PrinterStatusQuery): Promise<PrinterStatus | undefined> {
     if (!this.isTwoWay) return undefined
     this.#statusByte = undefined
     this.#post(statusQuestions[question])
@@ -150,7 +150,7 @@ export class Conversation {
     )
   }
 
-  #hear(answers: readonly Answer[]): void {
+  #hear(answers: readonly PrinterResponse[]): void {
     if (this.failure) return
     // Many letters look like answers, so nothing counts of a packet with rubbish in it.
     if (!answers.some(({ is }) => is === 'rubbish')) for (const answer of answers) this.#take(answer)
@@ -159,7 +159,7 @@ export class Conversation {
     this.#wake()
   }
 
-  #take(answer: Answer): void {
+  #take(answer: PrinterResponse): void {
     if (answer.is === 'model') {
       this.known.model = answer.name
       this.#modelsTold++

@@ -2,7 +2,7 @@ import type { DrawerOutcome } from '#shared/paper/contract'
 import type { DirectAddress } from '#shared/paper/printer'
 import { createAsking } from './asking'
 import { drawerPulse } from './commands'
-import { Conversation, type Known } from './conversation'
+import { Conversation, type PrinterTraits } from './conversation'
 import { PrinterFailure } from './line'
 import { type Delay, type PrintJob, printOn, usualPatience } from './print'
 
@@ -25,7 +25,7 @@ export interface Printer {
 
 export function createPrinter(address: DirectAddress, patience = usualPatience): Printer {
   const asking = createAsking()
-  let known: Known = {}
+  let known: PrinterTraits = {}
   let shared: Promise<Conversation> | undefined
   let users = 0
   let closed = Promise.resolve()

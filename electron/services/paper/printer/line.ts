@@ -5,7 +5,7 @@ import type { DirectAddress } from '#shared/paper/printer'
 import { platform } from '../../../platform/os'
 
 /** An open connection to a printer. */
-export interface Line {
+export interface PrinterConnection {
   /** Whether anything can come back: a port is only written. */
   readonly isTwoWay: boolean
   /** Sends `bytes` whole, behind everything sent before. Resolves when they have left this computer. */
@@ -42,7 +42,7 @@ const closeWithinMs = 300
 const dropAfterMs = 2_000
 
 /** @throws PrinterFailure */
-export async function openLine(address: DirectAddress, listener: LineListener): Promise<Line> {
+export async function openLine(address: DirectAddress, listener: LineListener): Promise<PrinterConnection> {
   try {
     return await (address.kind === 'network' ? networkLine(address, listener) : deviceLine(address.path))
   } catch (cause) {
@@ -53,7 +53,7 @@ export async function openLine(address: DirectAddress, listener: LineListener): 
 async function networkLine(
   { host, port }: { host: string; port: number },
   listener: LineListener,
-): Promise<Line> {
+): Promise<PrinterConnection> {
   const socket = connect({ host, port, noDelay: true, timeout: connectWithinMs })
   socket.on('timeout', () => socket.destroy(new Error('no answer')))
   await once(socket, 'connect')
@@ -73,7 +73,7 @@ async function networkLine(
   }
 }
 
-async function deviceLine(path: string): Promise<Line> {
+async function deviceLine(path: string): Promise<PrinterConnection> {
   const port = await platform.printers.openPort(path)
   // One write after another, so that the drawer's pulse never lands inside a picture.
   let written = Promise.resolve()

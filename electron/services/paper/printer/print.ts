@@ -1,5 +1,5 @@
 import type { PrinterStatus } from './answers'
-import { type Asking, askEveryMs } from './asking'
+import { type PrinterStatusPoller, askEveryMs } from './asking'
 import type { Conversation } from './conversation'
 import { PrinterFailure } from './line'
 
@@ -29,7 +29,7 @@ export const usualPatience = {
   /** The same for a printer that fell silent during the job. It may be waiting for paper with a full buffer. */
   silentMs: 120_000,
 }
-export type Patience = typeof usualPatience
+export type PrinterTimeouts = typeof usualPatience
 
 /** How many pieces may be unconfirmed at once. Only these are in doubt after a failure. */
 const onTheWay = 2
@@ -42,7 +42,7 @@ const protestMs = 300
  * all, it must take the bytes.
  * @throws PrinterFailure; the signal's reason when that aborts
  */
-export async function printOn(talk: Conversation, asking: Asking, job: PrintJob, patience: Patience) {
+export async function printOn(talk: Conversation, asking: PrinterStatusPoller, job: PrintJob, patience: PrinterTimeouts) {
   const { known } = talk
   const { signal } = job
   await getReady(talk, asking, job)
@@ -90,7 +90,7 @@ export async function printOn(talk: Conversation, asking: Asking, job: PrintJob,
 }
 
 /** Waits until the printer has paper and is closed. At its first job, finds out what it can do. */
-async function getReady(talk: Conversation, asking: Asking, job: PrintJob): Promise<void> {
+async function getReady(talk: Conversation, asking: PrinterStatusPoller, job: PrintJob): Promise<void> {
   let status = await asking.recent(talk)
   while (status?.problem) {
     job.delayed(status.problem)

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import type { Language } from '#shared/base/language'
 import { allEnglish } from '#shared/base/venue-languages'
-import { drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
-import { blinded, type Closing, type Section } from '#shared/drawers/report'
+import { drawerPaper, type DocumentSubject } from '#shared/drawers/paper/index'
+import { blinded, type Closing, type ShiftReportSection } from '#shared/drawers/report'
 import { catalogues } from '#shared/languages/all'
 import { createDecoder } from '../../../tools/testing/fake-printer/decode'
 import { createPaper } from '../../../tools/testing/fake-printer/paper'
-import type { HeadedPaper } from '../documents/drawer'
+import type { HeadedDocument } from '../documents/drawer'
 import { drawerPdf } from '../drawing/pdf'
 import { rollBytes } from './papers'
 import { rollWidth } from './width'
@@ -16,7 +16,7 @@ const mark = { number: 7, drawer: 2, day: '2026-11-20' }
 const of = (count: number, amountMinor: number) => ({ count, amountMinor })
 const hash = (letter: string) => letter.repeat(64)
 
-const euros: Section = {
+const euros: ShiftReportSection = {
   currency: 'EUR',
   money: [
     { way: 'in', method: 'card', ...of(20, 1_200_00) },
@@ -107,9 +107,9 @@ const closing: Closing = {
     },
   },
 }
-const z: PaperSubject = { is: 'z', closing }
+const z: DocumentSubject = { is: 'z', closing }
 
-function paperOf(subject: PaperSubject, language: Language = 'en'): HeadedPaper {
+function paperOf(subject: DocumentSubject, language: Language = 'en'): HeadedDocument {
   const venue = {
     name: 'Théâtre Aurora',
     timeZone: 'UTC',
@@ -121,7 +121,7 @@ function paperOf(subject: PaperSubject, language: Language = 'en'): HeadedPaper 
   return { ...drawerPaper(subject, words), venue, issuer: [] }
 }
 
-const sectionsOf = (subject: PaperSubject) =>
+const sectionsOf = (subject: DocumentSubject) =>
   Object.fromEntries(
     paperOf(subject).sections.map(({ title, lines }) => [
       title,
@@ -238,7 +238,7 @@ const movement = {
   witness: 'ines',
   reason: 'Flowers. '.repeat(33),
 }
-const others: PaperSubject[] = [
+const others: DocumentSubject[] = [
   { is: 'slip', movement },
   {
     is: 'provisional',

@@ -1,5 +1,5 @@
-import type { PaperLine } from '#shared/drawers/paper/index'
-import type { HeadedPaper } from '../documents/drawer'
+import type { DocumentLine } from '#shared/drawers/paper/index'
+import type { HeadedDocument } from '../documents/drawer'
 import type { Roll } from './roll'
 import { rollWidth } from './width'
 
@@ -7,9 +7,9 @@ import { rollWidth } from './width'
 const codeLetters = /.{1,32}/g
 
 /** An X or Z report, a provisional count or a slip for the roll. A copy says so at both ends. */
-export async function rollDrawerPaper(roll: Roll, paper: HeadedPaper): Promise<void> {
+export async function rollDrawerPaper(roll: Roll, paper: HeadedDocument): Promise<void> {
   const { venue, copy } = paper
-  const print = (line: PaperLine) => rollLine(roll, line)
+  const print = (line: DocumentLine) => rollLine(roll, line)
   await roll.text(venue.name, { bold: true, align: 'center' }, 3)
   for (const line of [venue.address ?? '', ...paper.issuer]) await roll.text(line, { align: 'center' }, 3)
   roll.space()
@@ -34,7 +34,7 @@ export async function rollDrawerPaper(roll: Roll, paper: HeadedPaper): Promise<v
 }
 
 /** Nothing is shortened: a label that leaves no room for its value gets lines of its own. */
-export async function rollLine(roll: Roll, { label, count, value = '', look }: PaperLine) {
+export async function rollLine(roll: Roll, { label, count, value = '', look }: DocumentLine) {
   const style = { bold: look === 'head' || look === 'sum' }
   if (look === 'code') {
     for (const part of label.match(codeLetters) ?? []) await roll.text(part)

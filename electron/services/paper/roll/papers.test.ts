@@ -5,12 +5,12 @@ import { createDecoder, createRealTimeDecoder } from '../../../tools/testing/fak
 import { createPaper } from '../../../tools/testing/fake-printer/paper'
 import { createSigner, newPrivateKey, verifyTicket } from '../../codes/tickets/signature'
 import { receiptPaper } from '../documents/bill'
-import { type TicketPaper, ticketPaper } from '../documents/ticket'
+import { type TicketDocument, ticketPaper } from '../documents/ticket'
 import { rollBytes } from './papers'
 import { withoutRealTimeCommands } from './real-time'
 import { type RollWidth, rollWidth } from './width'
 
-const rollTicket = (paper: TicketPaper, width: RollWidth) => rollBytes({ is: 'ticket', paper }, width)
+const rollTicket = (paper: TicketDocument, width: RollWidth) => rollBytes({ is: 'ticket', paper }, width)
 
 const signer = createSigner('T03', newPrivateKey())
 const keysOf = () => [{ publicKey: signer.publicKey }]

@@ -1,9 +1,9 @@
 import { noRow } from '#shared/halls/place-label'
-import type { BillPaper } from '../documents/bill'
-import type { GiftPaper } from '../documents/gift'
-import type { TicketPaper } from '../documents/ticket'
+import type { BillDocument } from '../documents/bill'
+import type { GiftCardDocument } from '../documents/gift'
+import type { TicketDocument } from '../documents/ticket'
 import { footOf } from '../documents/ticket'
-import type { PaperVenue } from '../documents/venue'
+import type { DocumentVenue } from '../documents/venue'
 import { wordingOf } from '../documents/wording'
 import type { Printable } from '../printable'
 import { rollDrawerPaper, rollLine } from './drawer'
@@ -35,7 +35,7 @@ export async function layOut(roll: Roll, { is, paper }: Printable): Promise<void
 }
 
 /** A ticket for the roll, its seat in the largest letters. */
-async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
+async function rollTicket(roll: Roll, paper: TicketDocument): Promise<void> {
   const { text, forDoor } = wordingOf(paper.venue)
   const { venue, seat, areaName, placeLabel, issue } = paper
   await roll.banner(venue.name.toUpperCase())
@@ -85,7 +85,7 @@ function largest({ row, seat }: { row: string; seat: string }, width: RollWidth)
 }
 
 /** A receipt or an invoice for the roll. */
-async function rollBill(roll: Roll, paper: BillPaper): Promise<void> {
+async function rollBill(roll: Roll, paper: BillDocument): Promise<void> {
   const { venue, title, number, facts, items } = paper
   await roll.text(venue.name, { bold: true, size: 2, align: 'center' }, 2)
   if (venue.address) await roll.text(venue.address, { align: 'center' }, 2)
@@ -124,7 +124,7 @@ async function rollBill(roll: Roll, paper: BillPaper): Promise<void> {
   await roll.text(paper.madeWith ?? '', { align: 'center' })
 }
 
-async function rollGift(roll: Roll, paper: GiftPaper): Promise<void> {
+async function rollGift(roll: Roll, paper: GiftCardDocument): Promise<void> {
   const { venue, amount, code } = paper
   await roll.banner(venue.name.toUpperCase())
   roll.space()
@@ -145,7 +145,7 @@ async function rollGift(roll: Roll, paper: GiftPaper): Promise<void> {
 }
 
 /** The test page with which a manager checks a printer's setup. */
-async function rollTest(roll: Roll, venue: PaperVenue): Promise<void> {
+async function rollTest(roll: Roll, venue: DocumentVenue): Promise<void> {
   const { text } = wordingOf(venue)
   await roll.text(venue.name, { bold: true, align: 'center' })
   await roll.text(text.test.title, { size: 2, bold: true, align: 'center' }, 2)

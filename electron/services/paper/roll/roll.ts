@@ -25,7 +25,7 @@ const lettersIn = (text: string) => text.length
 const lineDots = 30
 
 /** A value and its label. */
-export interface Field {
+export interface RollField {
   name: string
   value: string
 }
@@ -42,7 +42,7 @@ export interface Roll {
   /** A line in white on black, all across the paper. */
   banner(text: string): Promise<void>
   /** Two values in large letters, each in its half of the paper under its name. */
-  fields(left: Field, right: Field, size: RollStyle['size']): Promise<void>
+  fields(left: RollField, right: RollField, size: RollStyle['size']): Promise<void>
   /** A name and a figure at the two ends of a line. */
   pair(name: string, figure: string, style?: RollStyle): Promise<void>
   rule(): void
@@ -97,7 +97,7 @@ export function createRoll(width: RollWidth): SpokenRoll {
     return (' '.repeat(before) + text).padEnd(across)
   }
 
-  const pictureOf = (fields: readonly Field[], size: 1 | 2 | 3 | 4 | 5 | 6) =>
+  const pictureOf = (fields: readonly RollField[], size: 1 | 2 | 3 | 4 | 5 | 6) =>
     picture(
       pen => {
         for (const [n, { name, value }] of fields.entries()) {

@@ -1,7 +1,7 @@
 import type { SystemPaper } from '#shared/paper/system-printer'
 import { loadCanvas } from '../drawing/canvas'
 import { htmlOf } from '../drawing/html'
-import { type Pages, pointsInMm } from '../drawing/pages'
+import { type PdfPages, pointsInMm } from '../drawing/pages'
 import { pdfOf } from '../drawing/pdf'
 import type { Printable } from '../printable'
 import type { SystemDocument } from './host'
@@ -16,7 +16,7 @@ export async function documentOf(papers: readonly Printable[], paper: SystemPape
       ? onStock(papers, paper)
       : onSheets(papers, paper))
   const title = `TickETCD ${numberOf(papers[0])}`.trim()
-  const pages: Pages = { title, width: widthMm * pointsInMm, height: heightMm * pointsInMm, draw }
+  const pages: PdfPages = { title, width: widthMm * pointsInMm, height: heightMm * pointsInMm, draw }
   return { title, widthMm, heightMm, pdf: () => pdfOf(pages), html: () => htmlOf(pages) }
 }
 

@@ -1,4 +1,4 @@
-import type { Queue, QueuedJob } from '../../../platform/os/model'
+import type { PrintQueue, QueuedJob } from '../../../platform/os/model'
 
 /** Pages of one size, in the two forms that systems take. */
 export interface SystemDocument {
@@ -12,7 +12,7 @@ export interface SystemDocument {
 
 /** Prints pages through the drivers of installed printers. Only the desktop host can do that. */
 export interface SystemPrinters {
-  list(): Promise<Queue[]>
+  list(): Promise<PrintQueue[]>
   /** Hands a document to the system, without a dialog. @throws if the system does not take it; the signal's reason */
   print(name: string, document: SystemDocument, signal: AbortSignal): Promise<QueuedJob>
 }

@@ -2,20 +2,20 @@ import type { SystemPaper } from '#shared/paper/system-printer'
 import { billPage } from '../drawing/bill-page'
 import { a4Drawing, ticketsDrawing } from '../drawing/drawings'
 import { drawnRoll } from '../drawing/drawn-roll'
-import { type Drawing, pointsInMm } from '../drawing/pages'
+import { type PageRenderer, pointsInMm } from '../drawing/pages'
 import { drawOnStock } from '../drawing/stock-page'
 import { ticketsOnSheet } from '../drawing/ticket-page'
 import type { Printable } from '../printable'
 import { layOut } from '../roll/papers'
 import { rollWidth } from '../roll/width'
 
-type Paper<Kind> = Extract<SystemPaper, { kind: Kind }>
+type PaperOfKind<Kind> = Extract<SystemPaper, { kind: Kind }>
 
 /** What is drawn on pages of a size, in points. */
-interface Layout {
+interface PrintLayout {
   widthMm: number
   heightMm: number
-  draw: Drawing
+  draw: PageRenderer
 }
 
 const sheetsMm = { A4: { widthMm: 210, heightMm: 297 }, Letter: { widthMm: 215.9, heightMm: 279.4 } }
@@ -30,7 +30,7 @@ const ticketsIn = (papers: readonly Printable[]) =>
 
 /** Moves and scales each page of a drawing. */
 const placed =
-  (drawing: Drawing, x: number, y: number, scale: number): Drawing =>
+  (drawing: PageRenderer, x: number, y: number, scale: number): PageRenderer =>
   nextPage =>
     drawing(() => {
       const pen = nextPage()
@@ -40,7 +40,7 @@ const placed =
     })
 
 /** The page is as wide as the printer's head: 72 mm on a roll of 80, and 48 mm on one of 58. */
-export async function onRoll(papers: readonly Printable[], { widthMm }: Paper<'roll'>): Promise<Layout> {
+export async function onRoll(papers: readonly Printable[], { widthMm }: PaperOfKind<'roll'>): Promise<PrintLayout> {
   const roll = await drawnRoll(widthMm)
   for (const paper of papers) await layOut(roll, paper)
   const { heightDots, draw } = roll.pages(longestMm * dotsInMm)
@@ -56,10 +56,10 @@ export async function onRoll(papers: readonly Printable[], { widthMm }: Paper<'r
 /** One ticket a page, along the longer side. */
 export async function onStock(
   papers: readonly Printable[],
-  { widthMm, heightMm }: Paper<'stock'>,
-): Promise<Layout> {
+  { widthMm, heightMm }: PaperOfKind<'stock'>,
+): Promise<PrintLayout> {
   const [width, height] = [widthMm * pointsInMm, heightMm * pointsInMm]
-  const draw: Drawing = async nextPage => {
+  const draw: PageRenderer = async nextPage => {
     for (const paper of ticketsIn(papers)) {
       const pen = nextPage()
       if (height > width) pen.sheet.transform(0, 1, -1, 0, width, 0)
@@ -70,7 +70,7 @@ export async function onStock(
 }
 
 /** The pages of the PDFs, a little smaller. What has no such page is printed as on a roll. */
-export async function onSheets(papers: readonly Printable[], { size }: Paper<'sheet'>): Promise<Layout> {
+export async function onSheets(papers: readonly Printable[], { size }: PaperOfKind<'sheet'>): Promise<PrintLayout> {
   const { widthMm, heightMm } = sheetsMm[size]
   const [first] = papers
   if (first?.is === 'lines' || first?.is === 'test') {

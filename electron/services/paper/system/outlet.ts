@@ -1,6 +1,6 @@
 import type { InstalledPrinter } from '#shared/paper/system-printer'
 import type { Log } from '../../../platform/logging/log'
-import type { Outlet, Piece } from '../printable'
+import type { Outlet, PrintItem } from '../printable'
 import { PrinterFailure } from '../printer'
 import { documentOf } from './document'
 import type { SystemPrinters } from './host'
@@ -25,7 +25,7 @@ export function systemOutlet(
   const queue = followQueue({ find, log, onLabel })
 
   /** Each paper on a roll is a job of its own, because drivers cut after a job. */
-  const nextJob = (pieces: readonly Piece[]) => {
+  const nextJob = (pieces: readonly PrintItem[]) => {
     const tickets = paper.kind === 'roll' ? [] : pieces.filter(({ on }) => on === 'tickets')
     return pieces.slice(0, Math.min(tickets.length, piecesInJob) || 1)
   }

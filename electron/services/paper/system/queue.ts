@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '../../../platform/logging/log'
-import type { JobState, Queue, QueuedJob, Unknown } from '../../../platform/os/model'
+import type { JobState, PrintQueue, QueuedJob, Unknown } from '../../../platform/os/model'
 import type { PrintHooks } from '../printable'
 import { PrinterFailure } from '../printer'
 import type { Delay } from '../printer/print'
@@ -25,7 +25,7 @@ export interface FollowedQueue {
 }
 
 export function followQueue(options: {
-  find(): Promise<Queue | 'gone' | Unknown>
+  find(): Promise<PrintQueue | 'gone' | Unknown>
   log: Log
   onLabel(label: string): void
 }): FollowedQueue {

@@ -1,6 +1,6 @@
 import { goodsMinor } from '#shared/orders/order-rules'
 import { seasonsIn } from '#shared/seasons/card'
-import type { StandingBasket, StandingBaskets } from '#shared/selling/baskets-contract'
+import type { BasketSummary, BasketSummaries } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
 import type { StoredBasket } from '../../../data/keyspace'
 import { Feed, type ReplicaState, venueCharges } from '../../../data/replica'
@@ -8,14 +8,14 @@ import type { Uses } from '../../../terminal/uses'
 import { waitsAs } from './waiting'
 
 /** The baskets that wait to be recalled, according to the replica. */
-export interface AsideFeed {
-  readonly aside: Feed<StandingBaskets, StandingBaskets>
+export interface ParkedBasketFeed {
+  readonly aside: Feed<BasketSummaries, BasketSummaries>
   close(): void
 }
 
-export function createAsideFeed(till: Uses<'replica' | 'terminalId'>): AsideFeed {
+export function createAsideFeed(till: Uses<'replica' | 'terminalId'>): ParkedBasketFeed {
   const { replica } = till
-  const aside: AsideFeed['aside'] = new Feed(() => ({
+  const aside: ParkedBasketFeed['aside'] = new Feed(() => ({
     epoch: replica.epoch,
     revision: replica.state.revision,
     value: basketsAside(till),
@@ -28,7 +28,7 @@ export function createAsideFeed(till: Uses<'replica' | 'terminalId'>): AsideFeed
   return { aside, close }
 }
 
-function basketsAside(till: Uses<'replica' | 'terminalId'>): StandingBaskets {
+function basketsAside(till: Uses<'replica' | 'terminalId'>): BasketSummaries {
   const { state } = till.replica
   const baskets = [...state.baskets.values()]
     .flatMap(({ value }) => {
@@ -39,10 +39,10 @@ function basketsAside(till: Uses<'replica' | 'terminalId'>): StandingBaskets {
   return { baskets }
 }
 
-function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
+function standing(state: ReplicaState, basket: StoredBasket): BasketSummary {
   const { terminalId, basketId, sellerName, openedAt, openUntil, aside, lines, currency } = basket
   const goods = aside && basket.goods
-  const places = new Map<string, StandingBasket['places'][number]>()
+  const places = new Map<string, BasketSummary['places'][number]>()
   for (const { eventName, eventStart, areaName, ticketName } of lines.filter(line => !line.season)) {
     const kind = `${eventName}\n${eventStart}\n${areaName}\n${ticketName}`
     const known = places.get(kind)

@@ -7,7 +7,7 @@ import { holdExpired } from '../places/conflicts'
 /** `gone`: the basket disappeared, and this terminal did not end it. */
 export type EndReason = 'sold' | 'released' | 'expired' | 'gone' | 'moved'
 
-interface End {
+interface EndedBasket {
   why: EndReason
   key: string
   lines: readonly TicketLine[]
@@ -19,7 +19,7 @@ interface End {
 /** This terminal's ended baskets, and the refusal for a request that still names one. */
 export interface EndedBaskets {
   has(basketId: string): boolean
-  remember(basketId: string, end: End): void
+  remember(basketId: string, end: EndedBasket): void
   /** The basket that `basketId` became by a relocation of ours. */
   movedTo(basketId: string): string | undefined
   refusal(basketId: string): Refusal
@@ -29,7 +29,7 @@ export interface EndedBaskets {
 const remembered = 2_000
 
 export function createEndedBaskets(replica: Replica): EndedBaskets {
-  const over = new Map<string, End>()
+  const over = new Map<string, EndedBasket>()
 
   return {
     has: basketId => over.has(basketId),

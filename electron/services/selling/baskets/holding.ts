@@ -3,7 +3,7 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { withPartyShares } from '#shared/events/price-terms'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { placeLost } from '#shared/selling/rivals'
 import { ClusterFailure } from '../../../cluster/etcd/model'
 import { claimKey, type StoredBasket } from '../../../data/keyspace'
@@ -27,7 +27,7 @@ const conflictTries = 8
 export interface HoldInput {
   basketId: string
   orderId: string
-  wanted: Wanted[]
+  wanted: PlaceSelection[]
   instead?: Place[] | 'all' | undefined
   /** Makes the tickets, which come in the order of `wanted`, those of a package. Their sale need not have opened. */
   asPackage?(lines: readonly TicketLine[]): TicketLine[]

@@ -1,18 +1,18 @@
 import type { Log } from '../../../platform/logging/log'
-import { type AsideFeed, createAsideFeed } from './aside-feed'
+import { type ParkedBasketFeed, createAsideFeed } from './aside-feed'
 import { createExtending, type Extending } from './extending'
 import { takeLeftovers } from './leftovers'
 import { createPassingOn, type PassingOn } from './passing-on'
 import { createRelocations, type RelocationOptions } from './relocating'
-import { createSupervision, type Supervision } from './supervision'
+import { createSupervision, type BasketSupervision } from './supervision'
 
 /** What happens to baskets beside taking places into them and selling them. */
-export interface Baskets extends Extending, PassingOn, Supervision, AsideFeed {
+export interface BasketService extends Extending, PassingOn, BasketSupervision, ParkedBasketFeed {
   /** Frees or keeps the baskets of this terminal's earlier run. Call it once, before anything is sold. */
   takeLeftovers(): Promise<void>
 }
 
-export function createBaskets(options: RelocationOptions & { log: Log; holdTtlMs: () => number }): Baskets {
+export function createBaskets(options: RelocationOptions & { log: Log; holdTtlMs: () => number }): BasketService {
   const relocations = createRelocations(options)
   return {
     ...createExtending({ ...options, relocations }),

@@ -8,7 +8,7 @@ import type { Seller } from '../seller'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-basket'
-import { type Found, nameForOlderTills, relocationStep } from './relocation-transactions'
+import { type LocatedBasket, nameForOlderTills, relocationStep } from './relocation-transactions'
 
 /** How a basket comes to this terminal, and what is different about it then. */
 export interface Destination {
@@ -37,7 +37,7 @@ export interface Relocations {
   /** Runs `work` with the basket as the cluster has it, in the basket's turn if it is this terminal's. */
   withFound<T>(
     from: { terminalId: string; basketId: string },
-    work: (found: Found, own: OpenBasket | undefined) => Promise<T>,
+    work: (found: LocatedBasket, own: OpenBasket | undefined) => Promise<T>,
   ): Promise<T>
 }
 
@@ -61,7 +61,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
 
   /** Carries the relocation out. @throws Refusal if nothing was moved and no copy of the relocation can still succeed. */
   const carryOut = async (
-    found: Found,
+    found: LocatedBasket,
     openBasket: OpenBasket | undefined,
     newBasketId: string,
     to: Destination,
@@ -120,7 +120,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
     }
   }
 
-  const refusalOf = (found: Found, openBasket: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
+  const refusalOf = (found: LocatedBasket, openBasket: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
     if (openBasket) return baskets.adopt(openBasket, now)
     return takenBy(found.key) ?? new Refusal('BASKET_CHANGED', {})
   }

@@ -9,7 +9,7 @@ import type { AdministrativeStep } from '../../../terminal/audit-log'
 type BasketStep = Omit<AdministrativeStep, 'entry'>
 
 /** A basket as the step found it. */
-export interface Found {
+export interface LocatedBasket {
   key: string
   stored: StoredBasket
   modRevision: number
@@ -20,7 +20,7 @@ export interface Found {
  * no later message about the old basket succeeds, and the relocation happens only once. Reads back when refused: the old
  * basket, the new basket.
  */
-export function relocationStep(from: Found, to: StoredBasket, leaseId: string): BasketStep {
+export function relocationStep(from: LocatedBasket, to: StoredBasket, leaseId: string): BasketStep {
   const key = keyspace.basket.key(to.terminalId, to.basketId)
   const { terminalId, basketId, sellerName } = to
   const claimText = claimTextsOf({ state: 'hold', terminalId, basketId, sellerName })
@@ -39,7 +39,7 @@ export function relocationStep(from: Found, to: StoredBasket, leaseId: string): 
  * Frees places of somebody else's basket. The basket keeps its lease, and is deleted with its last place. Reads back
  * when refused: the basket.
  */
-export function freeStep(from: Found, kept: StoredBasket, freed: readonly Place[]): BasketStep {
+export function freeStep(from: LocatedBasket, kept: StoredBasket, freed: readonly Place[]): BasketStep {
   const owner: Op =
     kept.lines.length > 0
       ? put(from.key, keyspace.basket.encode(kept), { ignoreLease: true })

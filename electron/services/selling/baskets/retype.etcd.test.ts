@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { claimKey, keyspace } from '../../../data/keyspace'
 import type { TestCluster } from '../../../tools/testing/cluster'
 import type { FaultProxy } from '../../../tools/testing/fault-proxy'
@@ -138,7 +138,7 @@ describe('a ticket of a basket', () => {
 })
 
 describe('a group', () => {
-  const best = (...priceTypes: string[]): Wanted[] => [
+  const best = (...priceTypes: string[]): PlaceSelection[] => [
     { pick: 'best', eventId, areaId, count: priceTypes.length, ticketType, priceTypes },
   ]
   const slotsOf = ({ stored }: OpenBasket) => stored.lines.map(({ slot }) => slot)

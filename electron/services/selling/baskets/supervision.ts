@@ -17,7 +17,7 @@ interface BasketName {
 }
 
 /** What a supervisor does with the basket of any terminal, even a dead one; each step is audited. */
-export interface Supervision {
+export interface BasketSupervision {
   /** Frees the given places of the basket, or all of them. */
   free(supervisor: Seller, input: BasketName & { places?: readonly Place[] | undefined }): Promise<void>
   /** Takes the basket to this terminal. Its time begins anew, unless it `keepsEnd`. */
@@ -33,7 +33,7 @@ interface SupervisionOptions extends Uses<'terminalId' | 'auditLog' | 'replica'>
   holdTtlMs: () => number
 }
 
-export function createSupervision(options: SupervisionOptions): Supervision {
+export function createSupervision(options: SupervisionOptions): BasketSupervision {
   const { terminalId: here, auditLog, baskets, relocations, holdTtlMs } = options
 
   return {

@@ -12,7 +12,7 @@ import {
   prefixEnd,
   type StoredBasket,
 } from '../../../data/keyspace'
-import type { NeededFree, Versioned } from '../../../data/replica'
+import type { RequiredPlace, Versioned } from '../../../data/replica'
 import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /*
@@ -21,7 +21,7 @@ import type { AdministrativeStep } from '../../../terminal/audit-log'
  * one step blocks or frees any number, and changes as many as it has compares for.
  */
 
-export type Block = Claim & { state: 'block' }
+export type BlockClaim = Claim & { state: 'block' }
 export type Guarded = Omit<AdministrativeStep, 'entry'>
 
 /** How many runs of slots are compared, beside the ledger and the areas. 2,000 claims then still fit in two levels. */
@@ -41,9 +41,9 @@ export function blockStep(step: {
   eventId: string
   areas: readonly Versioned<Area>[]
   places: readonly { areaId: string; slot: number }[]
-  rivals: readonly NeededFree[]
+  rivals: readonly RequiredPlace[]
   seenAt: number
-  block: Block
+  block: BlockClaim
 }): Guarded {
   const { eventId, areas, places, rivals, seenAt, block } = step
   const keys = places.map(place => claimKey({ eventId, ...place }))
@@ -115,10 +115,10 @@ export function unblockStep(eventId: string, blocks: readonly ReadBlock[], seenA
 }
 
 /** Rewrites blocks that are as they were read. */
-export function changeStep(blocks: readonly KeyValue[], change: (block: Block) => Block): Guarded {
+export function changeStep(blocks: readonly KeyValue[], change: (block: BlockClaim) => BlockClaim): Guarded {
   return {
     compare: blocks.map(asRead),
-    success: blocks.map(kv => put(kv.key, keyspace.claim.encode(change(keyspace.claim.edit(kv) as Block)))),
+    success: blocks.map(kv => put(kv.key, keyspace.claim.encode(change(keyspace.claim.edit(kv) as BlockClaim)))),
   }
 }
 
@@ -132,7 +132,7 @@ export function blocksIntoBasketStep(step: {
   basketRevision: number
   added: readonly TicketLine[]
   blocks: readonly KeyValue[]
-  rivals: readonly NeededFree[]
+  rivals: readonly RequiredPlace[]
   ticketTypes: readonly Versioned<TicketType>[]
   /** Every ticket type that sells the places or their rivals. They are written again, so that no hold misses this step. */
   sellers: readonly KeyValue[]
@@ -153,7 +153,7 @@ export function blocksIntoBasketStep(step: {
     success: [
       ...added.map(line => put(claimKey(line), claimText(line), { leaseId })),
       ...blocks.map(kv =>
-        put(lentKey(placeOfClaim(kv.key)), keyspace.lent.encode(keyspace.claim.edit(kv) as Block)),
+        put(lentKey(placeOfClaim(kv.key)), keyspace.lent.encode(keyspace.claim.edit(kv) as BlockClaim)),
       ),
       ...sellers.map(({ key, value }) => put(key, value)),
       put(basketKey, keyspace.basket.encode(basket), { leaseId }),

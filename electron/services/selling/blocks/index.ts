@@ -11,7 +11,7 @@ import { blockIn, readBlocks } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import { requireNoRivals } from '../places/rivals'
 import { holderSpelled } from './agency-name'
-import { areasAtOnce, type Block, blockStep, changeStep, comparedAtOnce } from './block-transactions'
+import { areasAtOnce, type BlockClaim, blockStep, changeStep, comparedAtOnce } from './block-transactions'
 import { entry } from './entry'
 import { createLifting, type Lifting } from './lifting'
 import { newBlock, requireAhead } from './new-block'
@@ -65,7 +65,7 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
   requireAhead(options, releaseAt)
   const told = { ...(kind && { kind }), ...(reason !== undefined && { reason }) }
   const agency = holderSpelled(options.replica.state, { kind: 'quota', holder })
-  const changed = (block: Block): Block => ({
+  const changed = (block: BlockClaim): BlockClaim => ({
     ...block,
     ...told,
     holder: (((kind ?? block.kind) === 'quota' ? agency : holder) ?? block.holder) || undefined,

@@ -6,7 +6,7 @@ import type { Actor } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
 import { venueClockMs } from '../../../terminal/venue-clock'
 import { holderSpelled } from './agency-name'
-import type { Block } from './block-transactions'
+import type { BlockClaim } from './block-transactions'
 
 /** @throws Refusal `IN_THE_PAST` */
 export function requireAhead({ clock }: Uses<'clock'>, instant: string | null | undefined): void {
@@ -18,7 +18,7 @@ export function newBlock(
   { replica: { state }, clock }: Uses<'replica' | 'clock'>,
   by: Actor,
   { eventId, operationId, ...terms }: BlockTerms & { eventId: string; operationId: string },
-): Block {
+): BlockClaim {
   const { atMs = Number.POSITIVE_INFINITY } = endOf(
     holdRulesOf(state),
     terms,

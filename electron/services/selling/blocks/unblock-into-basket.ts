@@ -4,7 +4,7 @@ import { maySell, ruleOf } from '#shared/house-seats/rules'
 import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import type { BlockKind } from '#shared/selling/block'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import type { Role } from '#shared/users/roles'
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { readKeys } from '../../../cluster/etcd/read-keys'
@@ -39,7 +39,7 @@ interface Unblocking {
   role?: Role
 }
 
-export type WantedBlock = Omit<Wanted & { pick: 'slot' }, 'pick'>
+export type WantedBlock = Omit<PlaceSelection & { pick: 'slot' }, 'pick'>
 
 /** How often the step is tried when a block or a ticket type is edited concurrently. */
 const tries = 8

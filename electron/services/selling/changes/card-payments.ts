@@ -8,7 +8,7 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { giftMoves, giftsSpent } from './gifts'
 import { requireStatus } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
-import { paymentsOf, requirePaid, type Tender } from './tenders'
+import { paymentsOf, requirePaid, type CollectionTender } from './tenders'
 
 /*
  * Cards outside the drawer. Each card is a separate payment, pending until its device gives a final answer (its "last
@@ -16,7 +16,7 @@ import { paymentsOf, requirePaid, type Tender } from './tenders'
  */
 
 /** The outcome of a card payment, reported by the device or by a supervisor who checked the device. */
-export type LastWord = {
+export type CardPaymentResolution = {
   /** Names the card, so that a late answer is not applied to the next card. */
   paymentId: string
   outcome: 'charged' | 'not-charged' | 'refund-due'
@@ -89,7 +89,7 @@ export function paidOr(
  */
 export function settlePaymentPlan(
   connection: Connection,
-  step: { terminalId: string; word: LastWord },
+  step: { terminalId: string; word: CardPaymentResolution },
 ): PlanStep {
   const { terminalId, word } = step
   const { outcome, reference, cardLastFour, by } = word
@@ -148,7 +148,7 @@ function withoutAddedGoods(order: Order): Order {
  */
 export function payInsteadPlan(
   connection: Connection,
-  step: { operationId: string; terminalId: string; paymentId: string; payments: readonly Tender[] },
+  step: { operationId: string; terminalId: string; paymentId: string; payments: readonly CollectionTender[] },
 ): PlanStep {
   const { operationId, terminalId, paymentId, payments } = step
   return async (order, numbers) => {
@@ -173,7 +173,7 @@ export function payInsteadPlan(
 }
 
 /** Change that the cashier still holds counts as handed over for the new cash, which then carries all the change. */
-function withChangeUsed(payments: readonly Payment[], tenders: readonly Tender[]) {
+function withChangeUsed(payments: readonly Payment[], tenders: readonly CollectionTender[]) {
   const cash = tenders.findLast(tender => tender.method === 'cash')
   if (!cash) return { payments, tenders }
   const inHand = payments.filter(({ method, status }) => method === 'cash' && status === 'pending')

@@ -12,7 +12,7 @@ import { readBack } from '../places/conflicts'
 import type { Approved } from '../seller'
 import { sendUntilAnswered, unlessFull } from '../send'
 import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
-import { planned, type Stored } from './step-transaction'
+import { planned, type LoadedOrder } from './step-transaction'
 
 /** Carries out steps on existing orders, each exactly once. */
 export interface OrderChanger {
@@ -25,12 +25,12 @@ export interface OrderChanger {
    * Like `change`, for a step that must first lock something else. `prepare` receives the function that carries out the
    * step. It is not called if the step is already done.
    */
-  changeAfter(step: StepId, prepare: (work: Work) => Promise<Order>): Promise<Order>
+  changeAfter(step: StepId, prepare: (work: OrderChangeRunner) => Promise<Order>): Promise<Order>
   /** The order after the step, or undefined once the step can never be carried out. */
   settle(step: StepId): Promise<Order | undefined>
 }
 
-type Work = (by: Approved, plan: PlanStep) => Promise<Order>
+type OrderChangeRunner = (by: Approved, plan: PlanStep) => Promise<Order>
 
 /** How long a step without an answer is sent again before the page is told that its outcome is unknown. */
 const resendForMs = 8_000
@@ -102,7 +102,7 @@ async function once(
   by: Approved,
   step: StepId,
   plan: PlanStep,
-  asRead: Stored,
+  asRead: LoadedOrder,
 ): Promise<Order> {
   const { journal, auditLog, connection, clock, log } = options
   const { orderId, operationId } = step
@@ -245,7 +245,7 @@ async function begin(
   }
 }
 
-async function stored({ connection }: OrderChangerOptions, orderId: string): Promise<Stored> {
+async function stored({ connection }: OrderChangerOptions, orderId: string): Promise<LoadedOrder> {
   const kv = await connection.get(orderKey(orderId))
   const order = kv && keyspace.order.edit(kv)
   if (!kv || !order || order.status === 'abandoned')

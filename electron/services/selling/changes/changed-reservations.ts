@@ -27,7 +27,7 @@ import { requireNoInvoice } from './invoices'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
-type Change = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype' | 'withoutDonations'> & {
+type ReservationChange = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype' | 'withoutDonations'> & {
   basket?: OpenBasket
 }
 
@@ -39,7 +39,7 @@ type Change = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype' | 
 export function changeReservationPlan(
   { connection, replica, baskets }: Uses<'connection' | 'replica'> & { baskets: OpenBaskets },
   by: Seller,
-  { without = [], retype, basket, withoutDonations }: Change,
+  { without = [], retype, basket, withoutDonations }: ReservationChange,
 ): PlanStep {
   return async (reserved, numbers) => {
     const order = withoutDonations ? lessDonations(reserved) : reserved

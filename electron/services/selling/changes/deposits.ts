@@ -8,7 +8,7 @@ import { paidOr, waitingOrSold } from './card-payments'
 import { giftsSpent } from './gifts'
 import { requireStatus } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
-import { paymentsOf, type Tender } from './tenders'
+import { paymentsOf, type CollectionTender } from './tenders'
 import { dueBack } from './ways-back'
 
 /**
@@ -17,7 +17,7 @@ import { dueBack } from './ways-back'
  */
 export function depositPlan(
   connection: Connection,
-  step: { operationId: string; terminalId: string; payments: readonly Tender[] },
+  step: { operationId: string; terminalId: string; payments: readonly CollectionTender[] },
 ): PlanStep {
   const { operationId, terminalId, payments } = step
   return async (order, numbers) => {

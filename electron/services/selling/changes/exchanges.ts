@@ -18,7 +18,7 @@ import { giftsSpent } from './gifts'
 import { creditOf, placeOf, refundsOf, requireKept, requireLeft, requireStatus } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
 import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
-import { paymentsOf, type RefundMethod, requirePaid, type Tender } from './tenders'
+import { paymentsOf, type RefundMethod, requirePaid, type CollectionTender } from './tenders'
 
 /**
  * How many tickets one order may exchange in all. It keeps what was exchanged, and has to fit beside its claims into
@@ -40,7 +40,7 @@ export function exchangePlan(
     operationId: string
     from: readonly Place[]
     basket: OpenBasket
-    payments: readonly Tender[]
+    payments: readonly CollectionTender[]
     /** Where the difference goes when the new tickets cost less. Default: the way it came. */
     to?: RefundMethod | undefined
   },

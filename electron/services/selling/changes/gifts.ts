@@ -5,7 +5,7 @@ import { put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import type { StoredGift } from '../../codes'
 import type { Other } from './step-plan'
-import type { Tender } from './tenders'
+import type { CollectionTender } from './tenders'
 
 /**
  * The gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend the
@@ -67,14 +67,14 @@ function whyUnusable(gift: StoredGift | undefined, currency: string) {
 /** The gift cards that are spent by tenders. */
 export function giftsSpent(
   connection: Connection,
-  tenders: readonly Tender[],
+  tenders: readonly CollectionTender[],
   currency: string,
 ): Promise<Other[]> {
   return giftMoves(connection, giftsSpentBy(tenders), currency)
 }
 
 /** What tenders take off gift cards, as movements below zero. */
-export function giftsSpentBy(tenders: readonly Tender[]): { code: string; byMinor: number }[] {
+export function giftsSpentBy(tenders: readonly CollectionTender[]): { code: string; byMinor: number }[] {
   return tenders.flatMap(tender =>
     tender.method === 'gift' ? [{ code: tender.code, byMinor: -tender.amountMinor }] : [],
   )

@@ -34,9 +34,9 @@ import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
 import { collectPlan, extendPlan, type ReleaseReason, releasePlan } from './reservations'
 import type { PlanStep } from './step-plan'
-import type { Tender } from './tenders'
+import type { CollectionTender } from './tenders'
 
-export type { RefundMethod, Tender } from './tenders'
+export type { RefundMethod, CollectionTender } from './tenders'
 
 type ServedOtherwise = 'get' | 'find' | 'view' | 'releaseReservation' | 'splitReservation' | 'settleStep'
 
@@ -54,7 +54,7 @@ export interface OrderChanges
   paidByShop(by: Approved, step: StepId & ShopRefund): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, so that no device is waited for. */
-  collectPaid(by: Approved, step: StepId & { payments: readonly Tender[] }): Promise<Order>
+  collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
   /** Raises the issue of tickets that are printed again. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
   /** A step's definite outcome: the order after it, or undefined once it can never be carried out. */
@@ -63,7 +63,7 @@ export interface OrderChanges
   recoverSteps(): Promise<void>
 }
 
-type Besides = Omit<DoneStep, 'order' | 'operationId'>
+type StepExtras = Omit<DoneStep, 'order' | 'operationId'>
 
 interface OrderChangesOptions extends TerminalParts {
   journal: Journal
@@ -78,12 +78,12 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     agoMs(order, at, replica.state.presences, { terminalId, nowMs: clock.now() })
   const limits = () => ({ ...changeLimits(replica), agoMs: ago })
   const told =
-    ({ operationId }: StepId, more: Besides = {}) =>
+    ({ operationId }: StepId, more: StepExtras = {}) =>
     (order: Order) => {
       options.onDone({ order, operationId, ...more })
       return order
     }
-  const change = (by: Approved, step: StepId, plan: PlanStep, more?: Besides) =>
+  const change = (by: Approved, step: StepId, plan: PlanStep, more?: StepExtras) =>
     orders.change(by, step, plan).then(told(step, more))
   const changeWithBasket = (
     by: Approved,

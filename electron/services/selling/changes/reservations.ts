@@ -13,7 +13,7 @@ import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
-import { paymentsOf, requirePaid, type Tender } from './tenders'
+import { paymentsOf, requirePaid, type CollectionTender } from './tenders'
 
 /**
  * Pays the rest of a reservation or an invoice and collects it. With a card among the payments, the order first waits
@@ -23,7 +23,7 @@ export function collectPlan(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   step: {
     operationId: string
-    payments: readonly Tender[]
+    payments: readonly CollectionTender[]
     goods?: readonly WantedPiece[] | undefined
     isTaken?: boolean
     isForCollection?: boolean | undefined

@@ -1,4 +1,4 @@
-import type { Action, OrderActionName } from '#shared/contract/actions'
+import type { AuditAction, OrderActionName } from '#shared/contract/actions'
 import type { Refusal } from '#shared/contract/refusals'
 import type { Order, OrderStep, Payment } from '#shared/orders/order'
 import type { StepName } from '#shared/users/approvals'
@@ -7,7 +7,7 @@ import { put, remove } from '../../../cluster/etcd/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../data/keyspace'
 
 /** The result of a step on an order. The claims and the buyer's index follow from the order; see `opsOf`. */
-export type StepPlan = Action<StepName & OrderActionName> & {
+export type StepPlan = AuditAction<StepName & OrderActionName> & {
   order: Order
   /** Whether the period in which the step needs no approval has passed. */
   isLate?: boolean

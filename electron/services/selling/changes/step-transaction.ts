@@ -1,4 +1,4 @@
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawers/posted-step'
 import { tillElsewhere } from '#shared/orders/elsewhere'
@@ -11,7 +11,7 @@ import { get, packed, put, unchanged } from '../../../cluster/etcd/txn'
 import { aloneKey, keyspace, type Sequences } from '../../../data/keyspace'
 import { venueCharges, withEventsNow } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
-import type { Entry, SequencesSnapshot } from '../../../terminal/audit-log'
+import type { AuditLogEntry, SequencesSnapshot } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
 import { dayAt, venueToday } from '../../../terminal/venue-day'
 import { summaryOfStep } from '../journal/sale-summaries'
@@ -34,7 +34,7 @@ import { vouchersFreed } from './vouchers'
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'auditLog'> & PostingOptions
 
 /** An order as it was read, for the transaction to compare. */
-export interface Stored {
+export interface LoadedOrder {
   kv: KeyValue
   order: Order
 }
@@ -44,7 +44,7 @@ export async function planned(
   options: Planning,
   by: Approved,
   { operationId }: StepId,
-  before: Stored,
+  before: LoadedOrder,
   latest: SequencesSnapshot,
   plan: PlanStep,
 ) {
@@ -148,10 +148,10 @@ const joinsThisTill = ({ replica: { state }, clock }: Planning, { shift, method,
 
 function txnOf(
   { auditLog }: Planning,
-  before: Stored,
+  before: LoadedOrder,
   latest: SequencesSnapshot,
   numbered: Sequences,
-  entry: Entry,
+  entry: AuditLogEntry,
   step: Pick<StepPlan, 'order' | 'others'>,
 ) {
   const { order, others = [] } = step
@@ -179,8 +179,8 @@ function entryOf(
   by: Approved,
   { order, action, detail }: StepPlan,
   more: { operationId: string; approvedBy?: string; alone?: string },
-): Entry {
+): AuditLogEntry {
   // The detail still matches its action, but the compiler loses that through a spread.
-  const done = { action, detail: { number: order.number, ...detail, ...more } } as Action
+  const done = { action, detail: { number: order.number, ...detail, ...more } } as AuditAction
   return { actor: by.username, subject: orderKey(order.orderId), ...done }
 }

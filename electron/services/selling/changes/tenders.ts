@@ -4,7 +4,7 @@ import type { Payment } from '#shared/orders/order'
 import type { collectTender, refundMethod } from '#shared/selling/tender'
 
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
-export type Tender = z.infer<typeof collectTender>
+export type CollectionTender = z.infer<typeof collectTender>
 
 /** How money is given back. A gift card is credited. */
 export type RefundMethod = z.infer<typeof refundMethod>
@@ -13,7 +13,7 @@ export type RefundMethod = z.infer<typeof refundMethod>
  * @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. `withCashRounded` checks that the cash
  * is enough.
  */
-export function requirePaid(tenders: readonly Tender[], dueMinor: number, currency: string): void {
+export function requirePaid(tenders: readonly CollectionTender[], dueMinor: number, currency: string): void {
   const paidMinor = tenders.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
   if (paidMinor !== dueMinor) throw new Refusal('PAYMENT_WRONG', { dueMinor, paidMinor, currency })
 }
@@ -25,7 +25,7 @@ export function requirePaid(tenders: readonly Tender[], dueMinor: number, curren
  * which terminal asks for it
  */
 export function paymentsOf(
-  tenders: readonly Tender[],
+  tenders: readonly CollectionTender[],
   prefix: string,
   money:
     | { status: 'captured'; receipt: string; at: string }

@@ -2,15 +2,15 @@ import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { cutTornLine, linesOf, openJournalFile } from '../../../platform/files/journal-file'
 import type { Log } from '../../../platform/logging/log'
-import type { LastNumbers, TrailMark } from '../../../terminal/audit-log'
+import type { LastSequenceNumbers, TrailMark } from '../../../terminal/audit-log'
 import {
   type Begun,
   type BegunStep,
   createJournalMemory,
-  type Line,
+  type SaleJournalLine,
   type NotSold,
   rememberedSales,
-  type Untold,
+  type UnreportedOperation,
 } from './journal-memory'
 import { startOfRecentPart } from './recent-part'
 import { movesCash } from './sale-summaries'
@@ -29,15 +29,15 @@ export interface Journal {
   /** Steps on orders that were begun and have no end, by `operationId`. */
   readonly openSteps: ReadonlyMap<string, BegunStep>
   /** Interrupted sales and steps that a later run settled, by the same ids, until a cashier has read the outcome. */
-  readonly untold: ReadonlyMap<string, Untold>
+  readonly untold: ReadonlyMap<string, UnreportedOperation>
   /** Steps that moved cash, by `operationId`, until a window has the answer or the next customer is served. */
-  readonly unseen: ReadonlyMap<string, Untold>
+  readonly unseen: ReadonlyMap<string, UnreportedOperation>
   /** Every id that was ever in `untold`. Every window has shown its outcome, or is showing it. */
   readonly cutShort: ReadonlySet<string>
   /** The last orders that were made here, by id. */
   readonly sold: ReadonlyMap<string, Order>
   /** A terminal's last numbers, according to this journal. */
-  lastNumbersOf(terminalId: string): LastNumbers
+  lastNumbersOf(terminalId: string): LastSequenceNumbers
   /** The end of the terminal's audit trail, from the last sale or step that recorded it. */
   readonly lastMark: TrailMark | undefined
   /** Ids written ahead that have no `begin` line. A power cut may have lost that line, so the sale may exist. */
@@ -67,7 +67,7 @@ export interface Journal {
 export async function openJournal(path: string, log: Log): Promise<Journal> {
   const memory = createJournalMemory()
   await cutTornLine(path, log)
-  for await (const line of linesOf<Line>(path, log, await startOfRecentPart(path))) memory.take(line)
+  for await (const line of linesOf<SaleJournalLine>(path, log, await startOfRecentPart(path))) memory.take(line)
   // The terminal may have died between recording its last sale and showing it.
   const latest = memory.latest === undefined ? undefined : memory.sold.get(memory.latest)
   if (latest && !openCard(latest))
@@ -75,8 +75,8 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   for (const entry of memory.unseen) memory.untold.set(...entry)
   const leftOpen = new Set([...memory.open.keys(), ...memory.openSteps.keys()])
 
-  const file = await openJournalFile<Line>(path)
-  const append = (line: Line) => {
+  const file = await openJournalFile<SaleJournalLine>(path)
+  const append = (line: SaleJournalLine) => {
     file.append(line)
     memory.take(line)
   }
@@ -155,14 +155,14 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
 }
 
 /** A sale that was acknowledged, or with an `operationId` a step; the order as it was then. */
-export interface Done {
+export interface CompletedOperation {
   order: Order
   operationId?: string
 }
 
 /** Everything that the journal at `path` has as done, from its first day on. It may be written meanwhile. */
-export async function* doneIn(path: string): AsyncGenerator<Done> {
-  for await (const line of linesOf<Line>(path)) {
+export async function* doneIn(path: string): AsyncGenerator<CompletedOperation> {
+  for await (const line of linesOf<SaleJournalLine>(path)) {
     if (line.t === 'sold') yield { order: line.order }
     if (line.t === 'step-done') yield { order: line.order, operationId: line.operationId }
   }

@@ -1,13 +1,13 @@
 import { keepNewest } from '#shared/base/keep-newest'
 import type { Order } from '#shared/orders/order'
 import type { SaleSummary } from '#shared/selling/sale-summary'
-import type { LastNumbers, TrailMark } from '../../../terminal/audit-log'
+import type { LastSequenceNumbers, TrailMark } from '../../../terminal/audit-log'
 
 /**
  * `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome.
  * `unseen` marks a step that moves cash: its window confirms with a `told` line that the answer has arrived.
  */
-export type Line =
+export type SaleJournalLine =
   | { t: 'ahead'; orderId: string }
   | { t: 'none-ahead' }
   | ({ t: 'begin' } & Begun)
@@ -32,7 +32,7 @@ interface Summary {
   ahead: string[]
   open: [string, Begun][]
   openSteps: [string, BegunStep][]
-  untold: [string, Untold][]
+  untold: [string, UnreportedOperation][]
   cutShort: string[]
   lastNumbers: [string, number][]
   mark: TrailMark | undefined
@@ -54,7 +54,7 @@ export interface BegunStep extends Begun {
 }
 
 /** A sale or step that an earlier run began, and whether it was carried out. */
-export type Untold = (Begun | BegunStep) & { isDone: boolean }
+export type UnreportedOperation = (Begun | BegunStep) & { isDone: boolean }
 
 /** How many of the last sales are kept in memory, for a page that sends one again. */
 export const rememberedSales = 1_000
@@ -67,8 +67,8 @@ export function createJournalMemory() {
   const ahead = new Set<string>()
   const open = new Map<string, Begun>()
   const openSteps = new Map<string, BegunStep>()
-  const untold = new Map<string, Untold>()
-  const unseen = new Map<string, Untold>()
+  const untold = new Map<string, UnreportedOperation>()
+  const unseen = new Map<string, UnreportedOperation>()
   const cutShort = new Set<string>()
   const sold = new Map<string, Order>()
   /** The highest number for each prefix, such as `T01-R`. */
@@ -78,7 +78,7 @@ export function createJournalMemory() {
   let latest: string | undefined
   let salesSinceSummary = 0
 
-  const end = <B extends Begun>(begun: Map<string, B>, id: string, line: Line & { untold?: boolean }) => {
+  const end = <B extends Begun>(begun: Map<string, B>, id: string, line: SaleJournalLine & { untold?: boolean }) => {
     const ended = begun.get(id)
     begun.delete(id)
     if (!ended || !line.untold) return
@@ -94,7 +94,7 @@ export function createJournalMemory() {
     unseen,
     cutShort,
     sold,
-    lastNumbersOf(terminalId: string): LastNumbers {
+    lastNumbersOf(terminalId: string): LastSequenceNumbers {
       const lastOf = (letter: string) => lastNumbers.get(`${terminalId}-${letter}`) ?? 0
       return { lastOrder: lastOf(''), lastReceipt: lastOf('R'), lastInvoice: lastOf('I') }
     },
@@ -118,7 +118,7 @@ export function createJournalMemory() {
         mark: lastMark,
       }
     },
-    take(line: Line) {
+    take(line: SaleJournalLine) {
       if ('mark' in line) lastMark = line.mark ?? lastMark
       if (line.t === 'sold' || line.t === 'step-done')
         for (const number of numbersIn(line.order)) {

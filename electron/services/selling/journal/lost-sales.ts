@@ -1,7 +1,7 @@
 import { type BackgroundJob, backgroundJob } from '../../../cluster/background-job'
 import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, type StoredLostSale } from '../../../data/keyspace'
-import type { Kept } from '../../../terminal/kept'
+import type { PersistedValue } from '../../../terminal/kept'
 import type { TerminalParts, Uses } from '../../../terminal/uses'
 import { keepingTxn, keptFor } from '../lost-places'
 import { finishForOlder } from './finish-for-older'
@@ -10,7 +10,7 @@ import { lostStep, missingSales } from './missing-sales'
 interface KeepLostSalesOptions extends TerminalParts {
   journalPath: string
   /** The cluster that this terminal was in last. */
-  seen: Kept<string>
+  seen: PersistedValue<string>
 }
 
 /**

@@ -4,7 +4,7 @@ import { orderStates } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
 import type { Connection } from '../../../cluster/etcd/model'
 import { keyspace, type StoredLostSale } from '../../../data/keyspace'
-import { type Done, doneIn } from './index'
+import { type CompletedOperation, doneIn } from './index'
 
 /** How many orders are read at a time. */
 const batch = 50
@@ -31,7 +31,7 @@ export async function missingSales(options: {
   const orders = new Map<string, Order>()
   /** The missing steps of orders that exist. Only the last step carries the order's state. */
   const steps = new Map<string, StoredLostSale[]>()
-  const look = async (all: readonly Done[]) => {
+  const look = async (all: readonly CompletedOperation[]) => {
     const kvs = await Promise.all(all.map(({ order }) => connection.get(keyspace.order.key(order.orderId))))
     for (const [at, { order, operationId }] of all.entries()) {
       const kv = kvs[at]
@@ -48,7 +48,7 @@ export async function missingSales(options: {
       steps.set(order.orderId, [...before, lostStep(order, operationId, terminalId)])
     }
   }
-  let next: Done[] = []
+  let next: CompletedOperation[] = []
   for await (const done of doneIn(path)) {
     signal.throwIfAborted()
     next.push(done)

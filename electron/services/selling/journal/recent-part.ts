@@ -1,7 +1,7 @@
 import { linesBackwards } from '../../../platform/files/lines-backwards'
-import { type Line, rememberedSales } from './journal-memory'
+import { type SaleJournalLine, rememberedSales } from './journal-memory'
 
-function isOf(bytes: Buffer, t: Line['t']): boolean {
+function isOf(bytes: Buffer, t: SaleJournalLine['t']): boolean {
   const start = `{"t":"${t}",`
   return bytes.toString('latin1', 0, start.length) === start
 }

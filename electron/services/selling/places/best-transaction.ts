@@ -6,15 +6,15 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import type { Compare, Op, Txn, TxnResult } from '../../../cluster/etcd/model'
 import { absent, get, maxOps, nested, packed, put, remove, unchanged } from '../../../cluster/etcd/txn'
 import { claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../data/keyspace'
-import type { NeededFree } from '../../../data/replica'
+import type { RequiredPlace } from '../../../data/replica'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
-import type { Choice } from './choose'
+import type { PlaceChoice } from './choose'
 
 /** A transaction on one of several sets of places, whichever is free first. */
 export interface OneOf {
   txn: Txn
   /** Every place that it needs free, in the order in which a refusal reads their claims back. */
-  asked: readonly NeededFree[]
+  asked: readonly RequiredPlace[]
   /** Which set was taken; nothing when none was. */
   taken(result: TxnResult): number | undefined
 }
@@ -27,7 +27,7 @@ export interface OneOf {
  * @throws Refusal `LIMIT_EXCEEDED` if the first alternative has too many places and rivals to compare
  */
 export function oneOf(
-  step: Pick<Choice, 'alternatives' | 'needs'> & {
+  step: Pick<PlaceChoice, 'alternatives' | 'needs'> & {
     compare: readonly Compare[]
     reads: readonly string[]
     /** Places that need not be free, because the caller owns them. `compare` must cover their owner. */
@@ -37,7 +37,7 @@ export function oneOf(
   },
 ): OneOf {
   const { compare, reads, write, mine = [] } = step
-  const isNotMine = (place: NeededFree) => !mine.some(candidate => isSamePlace(candidate, place))
+  const isNotMine = (place: RequiredPlace) => !mine.some(candidate => isSamePlace(candidate, place))
   const sets = step.alternatives.map(lines => lines.filter(isNotMine).flatMap(step.needs).filter(isNotMine))
   const [first = [], ...others] = sets
   const room = maxOps - compare.length
@@ -46,8 +46,8 @@ export function oneOf(
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: Math.max(1, room - rivals) })
   }
   const common = first.filter(line => others.every(lines => lines.includes(line)))
-  const readBack = (lines: readonly NeededFree[]): Op[] => [...reads, ...lines.map(claimKey)].map(get)
-  const free = (lines: readonly NeededFree[]) => lines.map(line => absent(claimKey(line)))
+  const readBack = (lines: readonly RequiredPlace[]): Op[] => [...reads, ...lines.map(claimKey)].map(get)
+  const free = (lines: readonly RequiredPlace[]) => lines.map(line => absent(claimKey(line)))
   const firstWrites = write(step.alternatives[0] ?? [], 0)
   const offered = offerable({
     compares: compare.length + common.length,
@@ -125,7 +125,7 @@ export interface HoldOneOf extends Pick<OneOf, 'txn' | 'asked'> {
  * when refused: basket, ticket types, claims of `asked`, in this order.
  */
 export function holdOneOf(
-  step: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'> & {
+  step: Pick<PlaceChoice, 'alternatives' | 'needs' | 'ticketTypes'> & {
     /** The basket to write, apart from its lines. */
     basket: StoredBasket
     basketRevision: number

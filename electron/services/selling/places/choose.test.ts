@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Area, Event, TicketType } from '#shared/events/event'
 import type { TicketLine } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { keyspace, slotPart } from '../../../data/keyspace'
 import { apply } from '../../../data/replica/projections'
 import { emptyState, nothingTouched, type ReplicaState } from '../../../data/replica/state'
@@ -99,14 +99,14 @@ function stateWith(overrides: { event?: Event; claimed?: number[] } = {}): Repli
   return state
 }
 
-const any = (count: number, ticketType = 'standing'): Wanted => ({
+const any = (count: number, ticketType = 'standing'): PlaceSelection => ({
   pick: 'any',
   eventId,
   count,
   ticketType,
   priceType: 'adult',
 })
-const slot = (number: number, areaId = 'hall', ticketType = 'seat-a'): Wanted => ({
+const slot = (number: number, areaId = 'hall', ticketType = 'seat-a'): PlaceSelection => ({
   pick: 'slot',
   eventId,
   areaId,
@@ -115,7 +115,7 @@ const slot = (number: number, areaId = 'hall', ticketType = 'seat-a'): Wanted =>
   priceType: 'adult',
 })
 
-function choosing(wanted: Wanted[], options: { state?: ReplicaState; already?: TicketLine[] } = {}) {
+function choosing(wanted: PlaceSelection[], options: { state?: ReplicaState; already?: TicketLine[] } = {}) {
   const { state = stateWith(), already = [] } = options
   return choose(state, wanted, { nowMs, taken: already, already, random: () => 0.5 })
 }
@@ -151,7 +151,7 @@ describe('what a cashier asks for becomes', () => {
 })
 
 describe('a wish is refused', () => {
-  it.each<[string, Wanted[], string]>([
+  it.each<[string, PlaceSelection[], string]>([
     ['for an event that is not there', [{ ...any(1), eventId: 'nowhere' }], 'NOT_FOUND'],
     ['for a ticket type that is not there', [any(1, 'golden')], 'NOT_FOUND'],
     ['for a price nobody pays', [{ ...any(1), priceType: 'emperor' }], 'NOT_FOUND'],

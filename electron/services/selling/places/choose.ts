@@ -5,7 +5,7 @@ import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { ticketCharges } from '#shared/selling/charges'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { largestGroup } from '#shared/selling/group'
 import { slotState } from '#shared/selling/occupancy'
 import { isComp } from '#shared/users/approvals'
@@ -14,7 +14,7 @@ import {
   type AreaState,
   type EventInventory,
   freeSlots,
-  type NeededFree,
+  type RequiredPlace,
   type PlaceFound,
   placeAt,
   type ReplicaState,
@@ -32,7 +32,7 @@ import { neededFree, requireNoRivals, rivalsAmong } from './rivals'
  * A request made concrete: priced tickets, and the ticket types whose revisions guarantee those prices. A party's
  * tickets get their shares later, from `withPartyShares`, when all tickets of the basket or the order are together.
  */
-export interface Choice {
+export interface PlaceChoice {
   lines: TicketLine[]
   ticketTypes: Versioned<TicketType>[]
   currency: string
@@ -41,7 +41,7 @@ export interface Choice {
   /** The lines, and what could be had instead of them: one set of places after another, at the same prices. */
   alternatives: readonly (readonly TicketLine[])[]
   /** The places that must have no claim for a line to be taken: its own, and its rivals. */
-  needs(line: TicketLine): readonly NeededFree[]
+  needs(line: TicketLine): readonly RequiredPlace[]
 }
 
 /**
@@ -56,7 +56,7 @@ export interface Choice {
  */
 export function choose(
   state: ReplicaState,
-  wanted: readonly Wanted[],
+  wanted: readonly PlaceSelection[],
   options: {
     nowMs: number
     taken: readonly Place[]
@@ -66,7 +66,7 @@ export function choose(
     few?: number
     isEarly?: boolean
   },
-): Choice {
+): PlaceChoice {
   const lines: TicketLine[] = []
   const ticketTypes = new Map<string, Versioned<TicketType>>()
   const currencies = new Set<string>()
@@ -156,13 +156,13 @@ function once(lines: readonly TicketLine[], line: TicketLine): TicketLine {
 }
 
 /** The ticket for a place, whether or not it is on sale now. @throws Refusal `NOT_FOUND` */
-export function ticketAt(state: ReplicaState, want: Wanted & { pick: 'slot' }) {
+export function ticketAt(state: ReplicaState, want: PlaceSelection & { pick: 'slot' }) {
   const { inventory, event, type } = find(state, want)
   const place = oneSlot(state, inventory, type.value, want)
   return { event, type, line: ticket(event, type.value, want.priceType, place, rulesOf(state)) }
 }
 
-function find(state: ReplicaState, want: Wanted) {
+function find(state: ReplicaState, want: PlaceSelection) {
   const inventory = state.inventories.get(want.eventId)
   const event = inventory?.event?.value
   if (!inventory || !event) throw new Refusal('NOT_FOUND', { what: 'event', id: want.eventId })
@@ -175,7 +175,7 @@ function oneSlot(
   state: ReplicaState,
   inventory: EventInventory,
   type: TicketType,
-  want: Wanted & { pick: 'slot' },
+  want: PlaceSelection & { pick: 'slot' },
 ): PlaceFound {
   const found = placeAt(state, inventory, want)
   const sold =
@@ -195,7 +195,7 @@ function anySlots(
   state: ReplicaState,
   inventory: EventInventory,
   type: TicketType,
-  want: Wanted & { pick: 'any' },
+  want: PlaceSelection & { pick: 'any' },
   { taken, own = [], random }: { taken: readonly Place[]; own?: readonly Place[]; random: () => number },
 ): PlaceFound[] {
   const kept = type.sells.by === 'area' ? inventory.areas.get(type.sells.areaId) : undefined

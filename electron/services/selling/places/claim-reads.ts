@@ -2,7 +2,7 @@ import type { Place } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../../cluster/etcd/model'
 import { readKeys } from '../../../cluster/etcd/read-keys'
 import { claimKey, keyspace } from '../../../data/keyspace'
-import type { Block } from '../blocks/block-transactions'
+import type { BlockClaim } from '../blocks/block-transactions'
 
 /** The claims on `places` as they are now; undefined where there is none. */
 export async function readClaims(
@@ -30,7 +30,7 @@ export async function readBlocks(
 }
 
 /** The claim as a block; undefined if it is another kind of claim, or unreadable. */
-export function blockIn(kv: KeyValue): Block | undefined {
+export function blockIn(kv: KeyValue): BlockClaim | undefined {
   const decoded = keyspace.claim.decode(kv.value)
   return decoded.ok && decoded.value.state === 'block' ? decoded.value : undefined
 }

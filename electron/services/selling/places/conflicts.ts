@@ -5,7 +5,7 @@ import { slotState } from '#shared/selling/occupancy'
 import type { KeyValue, OpResult } from '../../../cluster/etcd/model'
 import { flattened } from '../../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../../data/keyspace'
-import { type NeededFree, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../data/replica'
+import { type RequiredPlace, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../data/replica'
 
 /** What a refused transaction read back, one entry for each key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {
@@ -14,7 +14,7 @@ export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[]
 
 /** Which of `lines` somebody has, by the claims that were read with the refusal, in the same order. */
 export function takenPlaces(
-  lines: readonly NeededFree[],
+  lines: readonly RequiredPlace[],
   claims: readonly (KeyValue | undefined)[],
 ): TakenPlace[] {
   return lines.flatMap((line, n) => {
@@ -81,7 +81,7 @@ export function requireNotLent(
   if (state.lent.size === 0) return
   const taken = lines
     .filter(line => !ownPlaces.some(place => isSamePlace(place, line)))
-    .flatMap((line): NeededFree[] => [line, ...rivalsOf(state, line)])
+    .flatMap((line): RequiredPlace[] => [line, ...rivalsOf(state, line)])
     .filter(place => state.lent.has(claimKey(place)))
     .map(({ eventId, areaId, slot, placeLabel, ends }): TakenPlace => {
       const claims = state.inventories.get(eventId)?.areas.get(areaId)?.claims
@@ -100,7 +100,7 @@ export function requireNotLent(
 }
 
 /** How a place is taken according to the replica; undefined if it is free there. */
-export function takenAsShown(state: ReplicaState, place: NeededFree): TakenPlace | undefined {
+export function takenAsShown(state: ReplicaState, place: RequiredPlace): TakenPlace | undefined {
   const claims = state.inventories.get(place.eventId)?.areas.get(place.areaId)?.claims
   const shown = claims ? stateOf(claims, place.slot) : slotState.blocked
   if (shown === slotState.free) return undefined

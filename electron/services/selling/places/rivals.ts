@@ -1,14 +1,14 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type NeededFree, type ReplicaState, rivalsOf } from '../../../data/replica'
+import { type RequiredPlace, type ReplicaState, rivalsOf } from '../../../data/replica'
 
 /** The rivals of `wanted` that are among `places`. */
 export function rivalsAmong(
   state: ReplicaState,
-  wanted: readonly NeededFree[],
-  places: readonly NeededFree[],
-): NeededFree[] {
+  wanted: readonly RequiredPlace[],
+  places: readonly RequiredPlace[],
+): RequiredPlace[] {
   return wanted
     .flatMap(place => rivalsOf(state, place))
     .filter(rival => places.some(place => isSamePlace(place, rival)))
@@ -21,8 +21,8 @@ export function rivalsAmong(
  */
 export function requireNoRivals(
   state: ReplicaState,
-  wanted: readonly NeededFree[],
-  all: readonly NeededFree[],
+  wanted: readonly RequiredPlace[],
+  all: readonly RequiredPlace[],
   taken: 'hold' | 'block' = 'hold',
 ): void {
   const last = rivalsAmong(state, wanted, all).at(-1)
@@ -30,8 +30,8 @@ export function requireNoRivals(
 }
 
 /** Gives a line and its rivals. The same line always gives the same objects, so that alternatives can share them. */
-export function neededFree(state: ReplicaState): (line: TicketLine) => readonly NeededFree[] {
-  const known = new Map<TicketLine, NeededFree[]>()
+export function neededFree(state: ReplicaState): (line: TicketLine) => readonly RequiredPlace[] {
+  const known = new Map<TicketLine, RequiredPlace[]>()
   return line => {
     const places = known.get(line) ?? [line, ...rivalsOf(state, line)]
     known.set(line, places)

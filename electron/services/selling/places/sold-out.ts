@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Place } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import type { Connection } from '../../../cluster/etcd/model'
 import { claimKey, keyspace } from '../../../data/keyspace'
 import { placeAt, type Replica } from '../../../data/replica'
@@ -16,7 +16,7 @@ const catchUpMs = 250
  */
 export async function isPictureWhole(
   { connection, replica, clock }: { connection: Connection; replica: Replica; clock: Clock },
-  wanted: readonly Wanted[],
+  wanted: readonly PlaceSelection[],
 ): Promise<boolean> {
   const changed = nextChange(replica, clock)
   try {
@@ -59,7 +59,7 @@ function nextChange(replica: Replica, clock: Clock): { happened: Promise<void>; 
 /** A test for whether a place suits the sold-out wish; undefined if the wish has several kinds of ticket. */
 export function placesWanted(
   { state }: Replica,
-  wanted: readonly Wanted[],
+  wanted: readonly PlaceSelection[],
   { data: { wheelchairPlaces = false } }: Refusal<'SOLD_OUT'>,
 ): ((place: Place) => boolean) | undefined {
   const [first] = wanted
@@ -84,7 +84,7 @@ export function placesWanted(
 /** Adds to a `SOLD_OUT` how many suitable places lie in other tills' baskets. Any other error stays as it is. */
 export function withOthersBaskets(
   { replica, terminalId }: Uses<'replica' | 'terminalId'>,
-  wanted: readonly Wanted[],
+  wanted: readonly PlaceSelection[],
   error: unknown,
 ): unknown {
   if (!isRefusal(error, 'SOLD_OUT')) return error

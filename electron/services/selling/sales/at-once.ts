@@ -3,12 +3,12 @@ import type { Input } from '#shared/contract/service'
 import { requirePricesMet, withPartyShares } from '#shared/events/price-terms'
 import { coded } from '#shared/languages/coded'
 import type { Order, Place } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { maxOps } from '../../../cluster/etcd/txn'
-import type { NeededFree } from '../../../data/replica'
+import type { RequiredPlace } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
 import type { Other } from '../changes/step-plan'
-import { requirePaid, type Tender } from '../changes/tenders'
+import { requirePaid, type CollectionTender } from '../changes/tenders'
 import { summaryOfSale } from '../journal/sale-summaries'
 import { createSpread } from '../places/best'
 import { takenPlaces } from '../places/conflicts'
@@ -47,7 +47,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
         const lines = withPartyShares(choice.lines)
         requirePricesMet(lines)
         requireOneStep(lines, ticketTypes, payments)
-        let asked: readonly NeededFree[] = lines
+        let asked: readonly RequiredPlace[] = lines
         const { charges, totalMinor: actualMinor } = priced(options, { currency, lines, discounts: [] })
         if (actualMinor !== expectedMinor)
           throw new Refusal('PRICE_CHANGED', { expectedMinor, actualMinor, currency })
@@ -94,7 +94,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
 /** Reports "sold out" only after checking the replica against the cluster's count of claims. */
 async function unlessSoldOut(
   options: SalesOptions,
-  wanted: Wanted[],
+  wanted: PlaceSelection[],
   tryIt: () => Promise<Order>,
 ): Promise<Order> {
   await catchUpForWaiting(options, wanted)
@@ -116,7 +116,7 @@ async function unlessSoldOut(
 function requireOneStep(
   lines: readonly unknown[],
   ticketTypes: readonly unknown[],
-  payments: readonly Tender[],
+  payments: readonly CollectionTender[],
 ): void {
   const gifts = payments.filter(({ method }) => method === 'gift').length
   const limit = maxOps - 2 - ticketTypes.length - gifts

@@ -8,7 +8,7 @@ import { compsIn } from '#shared/users/approvals'
 import { instantOf } from '../../../platform/clock'
 import { requireUnlocked } from '../../../terminal/require-unlocked'
 import { requireAhead } from '../changes/reservations'
-import { requirePaid, type Tender } from '../changes/tenders'
+import { requirePaid, type CollectionTender } from '../changes/tenders'
 import { discounted } from '../changes/vouchers'
 import { summaryOfSale } from '../journal/sale-summaries'
 import { type Approved, approvalOf } from '../seller'
@@ -16,7 +16,7 @@ import { createSellAtOnce } from './at-once'
 import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { type ManualTicketSale, sellManualTicket } from './manual-ticket'
-import { actionOf, commitTxn, type Making, type Sale } from './order-transactions'
+import { actionOf, commitTxn, type Making, type SaleDetails } from './order-transactions'
 import { priced, type SalesOptions, saleOf, spend, venueTimeNow } from './sale'
 import { splitReservation } from './split-reservation'
 
@@ -24,7 +24,7 @@ import { splitReservation } from './split-reservation'
  * Turns places into orders.
  * @throws Refusal `APPROVAL_NEEDED` for comps without a supervisor's yes, `PRICE_NOT_MET` for too few tickets at a price
  */
-export interface Sales
+export interface SalesService
   extends Service<
       'selling',
       'commit' | 'quote' | 'reserve' | 'invoice' | 'beginPayment' | 'sellAtOnce' | 'sellGoods',
@@ -34,7 +34,7 @@ export interface Sales
   /** Sells a basket whose money was taken elsewhere, which may also be a transfer. */
   commitPaid(
     by: Approved,
-    input: Omit<Input<'selling', 'commit'>, 'payments'> & { payments: readonly Tender[] },
+    input: Omit<Input<'selling', 'commit'>, 'payments'> & { payments: readonly CollectionTender[] },
   ): Promise<SaleReceipt>
   /** Makes a basket of free tickets the order of a guest who is not there. Nothing is printed. */
   giveToGuest(
@@ -47,7 +47,7 @@ export interface Sales
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
 
-export function createSales(options: SalesOptions): Sales {
+export function createSales(options: SalesOptions): SalesService {
   const { connection, baskets, clock } = options
   const orders = createOrderMaker(options)
   const sellAtOnce = createSellAtOnce(options, orders)
@@ -64,7 +64,7 @@ export function createSales(options: SalesOptions): Sales {
       vouchers = [],
       goods: wanted,
     }: Pick<Input<'selling', 'commit'>, 'orderId' | 'vouchers' | 'goods'>,
-    { lines, currency, making }: Pick<Sale, 'lines' | 'currency' | 'making'>,
+    { lines, currency, making }: Pick<SaleDetails, 'lines' | 'currency' | 'making'>,
   ) => {
     const { discounts, others } = await discounted(connection, vouchers, lines, venueTimeNow(options))
     const { goods, others: gifts = [] } = wanted
@@ -121,10 +121,10 @@ export function createSales(options: SalesOptions): Sales {
       .then(made)
   }
 
-  const commit: Sales['commitPaid'] = (seller, input) =>
+  const commit: SalesService['commitPaid'] = (seller, input) =>
     makeOrderOf(seller, input, { status: 'sold', payments: input.payments })
 
-  const sellGoods: Sales['sellGoods'] = (seller, input) => {
+  const sellGoods: SalesService['sellGoods'] = (seller, input) => {
     const { orderId, currency, buyer, language, payments, goods } = input
     const what = {
       lines: [],
@@ -190,7 +190,7 @@ export function createSales(options: SalesOptions): Sales {
 }
 
 /** Without a card there is no device to wait for. */
-const paying = (payments: readonly Tender[]): Making => ({
+const paying = (payments: readonly CollectionTender[]): Making => ({
   status: payments.some(({ method }) => method === 'card') ? 'paying' : 'sold',
   payments,
 })

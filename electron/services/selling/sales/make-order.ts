@@ -14,7 +14,7 @@ import { sendUntilAnswered, unlessFull } from '../send'
 import { type SaleTxn, tombstoneTxn } from './order-transactions'
 
 /** One way of making an order: its transaction on the latest ledger, and what its refusal means. */
-export interface Plan {
+export interface OrderPlan {
   /** What changes hands. The cashier sees this if the sale is interrupted. */
   deal: SaleSummary
   plan(latest: SequencesSnapshot): SaleTxn | Promise<SaleTxn>
@@ -36,7 +36,7 @@ export interface OrderMaker {
    */
   once(orderId: string, make: () => Promise<Order>, isSame: (order: Order) => boolean): Promise<Order>
   /** Makes the order. `plan` is called for each try; what it throws ends the sale. */
-  make(orderId: string, plan: () => Plan): Promise<Order>
+  make(orderId: string, plan: () => OrderPlan): Promise<Order>
   /** The order, or undefined once a tombstone says that it can never be made. */
   settle(orderId: string): Promise<Order | undefined>
 }
@@ -75,7 +75,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   /** One try. @returns the order, or undefined to plan again. */
   const attempt = async (
     orderId: string,
-    { plan, refused }: Plan,
+    { plan, refused }: OrderPlan,
     outcomeWasUnknown: boolean,
   ): Promise<Order | undefined> => {
     const latest = await auditLog.latest()

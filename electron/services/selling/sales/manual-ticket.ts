@@ -1,7 +1,7 @@
 import { requirePricesMet } from '#shared/events/price-terms'
 import type { GoodsLine, Order, TicketLine } from '#shared/orders/order'
 import { coinOf, inCoins } from '#shared/selling/cash'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { readKeys } from '../../../cluster/etcd/read-keys'
 import { claimKey } from '../../../data/keyspace'
 import { rivalsOf } from '../../../data/replica'
@@ -30,7 +30,7 @@ export interface ManualTicketSale {
   clashName: string
   /** The order's note then, because no ticket names the performance and the seat. */
   doubleSaleNote?(line: TicketLine): string
-  wanted(): Wanted & { pick: 'slot' }
+  wanted(): PlaceSelection & { pick: 'slot' }
   /** The key that keeps the blank from being booked twice. It may refuse. */
   mark(line: TicketLine): Promise<Other>
 }

@@ -13,12 +13,12 @@ import type { AuditLog, SequencesSnapshot } from '../../../terminal/audit-log'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
 import type { Other } from '../changes/step-plan'
-import { paymentsOf, type Tender } from '../changes/tenders'
+import { paymentsOf, type CollectionTender } from '../changes/tenders'
 import { type OneOf, oneOf } from '../places/best-transaction'
-import type { Choice } from '../places/choose'
+import type { PlaceChoice } from '../places/choose'
 import { type PostingOptions, posted, shiftFor } from '../posting'
 
-type Booking = PostingOptions & { auditLog: AuditLog }
+type OrderPostingOptions = PostingOptions & { auditLog: AuditLog }
 
 /*
  * The transactions that make an order, as values. Each compares the order as absent, the ledger whose numbers it takes,
@@ -32,10 +32,10 @@ type Booking = PostingOptions & { auditLog: AuditLog }
 export type Making =
   | {
       status: 'sold'
-      payments: readonly Tender[]
+      payments: readonly CollectionTender[]
       guest?: Pick<Order, 'customerName' | 'guestOf' | 'isForCollection' | 'note'>
     }
-  | { status: 'paying'; payments: readonly Tender[] }
+  | { status: 'paying'; payments: readonly CollectionTender[] }
   | {
       status: 'reserved'
       until: string
@@ -46,7 +46,7 @@ export type Making =
     }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
 
-export interface Sale {
+export interface SaleDetails {
   orderId: string
   terminalId: string
   seller: string
@@ -98,7 +98,7 @@ export const saleDetail = ({
 })
 
 /** The order that `sale` becomes with the next numbers of the ledger, and the ledger after it. */
-export function numbered(sale: Sale, sequences: Sequences): { order: Order; sequences: Sequences } {
+export function numbered(sale: SaleDetails, sequences: Sequences): { order: Order; sequences: Sequences } {
   const { orderId, terminalId, seller, sellerName, buyer, startedAt, at, currency, making } = sale
   const lastReceipt = sequences.lastReceipt + (making.status === 'sold' ? 1 : 0)
   const invoice = 'invoice' in making ? invoiceOf(making) : undefined
@@ -161,9 +161,9 @@ export function numbered(sale: Sale, sequences: Sequences): { order: Order; sequ
 }
 
 function saleOps(
-  options: Booking,
+  options: OrderPostingOptions,
   latest: SequencesSnapshot,
-  sale: Sale,
+  sale: SaleDetails,
 ): { order: Order; sequences: Sequences; ops: Op[] } {
   const made = numbered(sale, latest.sequences)
   const shift = shiftFor(options, made.sequences, { after: made.order })
@@ -192,9 +192,9 @@ export interface SaleTxn {
 
 /** Makes a basket an order; goods alone have no basket. Reads back when refused: order, ledger, basket, others. */
 export function commitTxn(
-  options: Booking,
+  options: OrderPostingOptions,
   latest: SequencesSnapshot,
-  sale: Sale,
+  sale: SaleDetails,
   basket?: { key: string; modRevision: number },
 ): SaleTxn {
   const { auditLog } = options
@@ -221,10 +221,10 @@ export type SellOneOf = SaleTxn & Pick<OneOf, 'asked' | 'taken'>
  * ledger, ticket types, others, claims of `asked`, in this order.
  */
 export function sellAtOnceTxn(
-  options: Booking,
+  options: OrderPostingOptions,
   latest: SequencesSnapshot,
-  sale: Omit<Sale, 'lines'>,
-  { alternatives, needs, ticketTypes }: Pick<Choice, 'alternatives' | 'needs' | 'ticketTypes'>,
+  sale: Omit<SaleDetails, 'lines'>,
+  { alternatives, needs, ticketTypes }: Pick<PlaceChoice, 'alternatives' | 'needs' | 'ticketTypes'>,
 ): SellOneOf {
   const { auditLog } = options
   const sales = alternatives.map(lines =>

@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import { owedMinor, type Priced } from '#shared/orders/order-rules'
+import { owedMinor, type PricedOrder } from '#shared/orders/order-rules'
 import { charged } from '#shared/selling/charges'
 import { compsIn } from '#shared/users/approvals'
 import { formatVersions } from '../../../data/keyspace'
@@ -12,7 +12,7 @@ import type { OpenBaskets } from '../baskets/open-basket'
 import { giftsSpent } from '../changes/gifts'
 import type { Journal } from '../journal'
 import { type Approved, approvalOf } from '../seller'
-import { actionOf, type Making, type Sale } from './order-transactions'
+import { actionOf, type Making, type SaleDetails } from './order-transactions'
 
 export interface SalesOptions extends TerminalParts {
   journal: Journal
@@ -28,7 +28,7 @@ export function saleOf(
   seller: Approved,
   orderId: string,
   what: Pick<
-    Sale,
+    SaleDetails,
     | 'lines'
     | 'goods'
     | 'currency'
@@ -42,7 +42,7 @@ export function saleOf(
     | 'charges'
     | 'others'
   >,
-): Sale {
+): SaleDetails {
   return {
     orderId,
     terminalId,
@@ -64,7 +64,7 @@ export const venueTimeNow = ({ replica, clock }: SalesOptions) =>
   venueClockMs(replica.state.presences, clock.now())
 
 /** What these tickets and goods cost with the venue's current fee and tax. */
-export const priced = ({ replica }: SalesOptions, tickets: Priced & Pick<Order, 'currency' | 'goods'>) => {
+export const priced = ({ replica }: SalesOptions, tickets: PricedOrder & Pick<Order, 'currency' | 'goods'>) => {
   const charges = venueCharges(replica.state)
   const { fees, taxes } = charged(tickets, charges)
   return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }

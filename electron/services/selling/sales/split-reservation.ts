@@ -14,7 +14,7 @@ import { opsOf } from '../changes/step-plan'
 import { summaryOfSale } from '../journal/sale-summaries'
 import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
-import { commitTxn, type Sale } from './order-transactions'
+import { commitTxn, type SaleDetails } from './order-transactions'
 import type { SalesOptions } from './sale'
 import { withOldCodes } from './split-old-codes'
 
@@ -75,7 +75,7 @@ export function splitReservation(
           // The new order writes these claims anew.
           const taken = claimsOf({ ...whole, lines })
           const changed = opsOf(whole, after).filter(op => op.op !== 'delete' || !taken.has(op.key))
-          const sale: Sale = {
+          const sale: SaleDetails = {
             orderId: newOrderId,
             terminalId,
             seller: by.username,

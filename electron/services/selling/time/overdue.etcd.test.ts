@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Released, Wanted } from '#shared/selling/contract'
+import type { Released, PlaceSelection } from '#shared/selling/contract'
 import { systemClock } from '../../../platform/clock'
 import { buyingAt, newCustomerAt } from '../../../tools/testing/buying'
 import { newSale, seats, standing, type TestTerminal } from '../../../tools/testing/terminal'
@@ -19,7 +19,7 @@ beforeEach(() => {
 
 const start = (id: string) => venue.start(id, { clock: { ...systemClock, now: () => Date.now() + passedMs } })
 
-async function reserve(till: TestTerminal, customerName: string, wanted: Wanted[]) {
+async function reserve(till: TestTerminal, customerName: string, wanted: PlaceSelection[]) {
   const sale = newSale()
   const until = new Date(Date.now() + hourMs).toISOString()
   await till.selling.hold(till.seller, { ...sale, wanted })
@@ -28,7 +28,7 @@ async function reserve(till: TestTerminal, customerName: string, wanted: Wanted[
 }
 
 /** Holds the places, and returns whose reservations were released for them. */
-async function hold(till: TestTerminal, wanted: Wanted[]) {
+async function hold(till: TestTerminal, wanted: PlaceSelection[]) {
   const released: Released[] = []
   await till.caughtUp()
   const held = await till.selling
@@ -38,7 +38,7 @@ async function hold(till: TestTerminal, wanted: Wanted[]) {
   return { held, released: released.map(({ name }) => name) }
 }
 
-const best = (count: number): Wanted[] => {
+const best = (count: number): PlaceSelection[] => {
   const { eventId, hall } = smallVenue
   return [{ pick: 'best', eventId, count, ticketType: hall.ticketType, priceType: 'adult' }]
 }

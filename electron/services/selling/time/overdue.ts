@@ -2,7 +2,7 @@ import { isRefusal, type Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { OverduePlace, Released, Wanted } from '#shared/selling/contract'
+import type { OverduePlace, Released, PlaceSelection } from '#shared/selling/contract'
 import { keyspace } from '../../../data/keyspace'
 import { locksIn } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
@@ -28,7 +28,7 @@ export interface Overdue {
    */
   makingRoom<T>(
     by: Seller,
-    wanted: readonly Wanted[],
+    wanted: readonly PlaceSelection[],
     hold: () => Promise<T>,
     onReleased: (released: Released) => void,
   ): Promise<T>
@@ -104,7 +104,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
   }
 
   /** The overdue reservations that a refused hold needs. Empty if they are not enough, or other claims block it too. */
-  const neededBy = async (wanted: readonly Wanted[], refusal: unknown): Promise<OverdueOrder[]> => {
+  const neededBy = async (wanted: readonly PlaceSelection[], refusal: unknown): Promise<OverdueOrder[]> => {
     if (isRefusal(refusal, 'SEAT_TAKEN')) {
       const { taken } = refusal.data
       if (taken.length === 0 || taken.some(({ state }) => state !== 'reservation')) return []
@@ -150,7 +150,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
   }
 }
 
-function countOf(wanted: readonly Wanted[], { data }: Refusal<'SOLD_OUT'>): number {
+function countOf(wanted: readonly PlaceSelection[], { data }: Refusal<'SOLD_OUT'>): number {
   return wanted.reduce((sum, want) => {
     if (want.pick === 'slot') return sum
     return sum + (data.wheelchairPlaces && want.pick === 'best' ? (want.accessible ?? 0) : want.count)

@@ -4,23 +4,23 @@ import { isForOne } from '#shared/events/price-terms'
 import type { Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { bestGroups } from '#shared/selling/best-available'
-import type { Wanted } from '#shared/selling/contract'
-import type { Wished } from '#shared/waiting/entry'
+import type { PlaceSelection } from '#shared/selling/contract'
+import type { WaitingListRequest } from '#shared/waiting/entry'
 import type { WaitingListEntry } from '../../../data/keyspace'
 import { freeSlots, type ReplicaState, venueOf } from '../../../data/replica'
 import { seatedParts } from '../places/best'
 import { lineAt } from './line'
 
-type Ticket = Extract<Wanted, { pick: 'slot' }>
+type SlotRequest = Extract<PlaceSelection, { pick: 'slot' }>
 
 /** Free places that belong to somebody on the waiting list. */
 interface Due {
   entry: WaitingListEntry
-  tickets: Ticket[]
+  tickets: SlotRequest[]
 }
 
 /** Where the venue differs from the replica: `taken` places count as claimed, and `own` ones as free. */
-type Besides = Record<'taken' | 'own', readonly Place[]>
+type PlaceExclusions = Record<'taken' | 'own', readonly Place[]>
 
 /**
  * Deals an event's free places out to its waiting list, in order. A wish that does not fit is passed over, and keeps its
@@ -54,7 +54,7 @@ const priceOf = (type: TicketType) => pricesForGuests(type).find(isForOne)
 /** The ticket types on sale that could meet a wish, in the counter's order. */
 export function typesFor(
   state: ReplicaState,
-  entry: Wished & { eventId: string },
+  entry: WaitingListRequest & { eventId: string },
   nowMs: number,
 ): TicketType[] {
   const { event, ticketTypes } = state.inventories.get(entry.eventId) ?? {}
@@ -76,9 +76,9 @@ export function typesFor(
 function fitting(
   state: ReplicaState,
   types: readonly TicketType[],
-  entry: Wished,
-  besides: Besides,
-): Ticket[] {
+  entry: WaitingListRequest,
+  besides: PlaceExclusions,
+): SlotRequest[] {
   for (const type of types) {
     const tickets = ofOneType(state, type, entry, besides)
     if (tickets.length === entry.count) return tickets
@@ -86,7 +86,7 @@ function fitting(
   if (!entry.maySitApart || entry.hasWheelchair) return []
   // People who sit apart anyway may sit in different zones.
   const seated = types.filter(({ sells }) => sells.by === 'zones')
-  const singles: Ticket[] = []
+  const singles: SlotRequest[] = []
   while (singles.length < entry.count) {
     const [next] = fitting(state, seated, { count: 1 }, { ...besides, taken: [...besides.taken, ...singles] })
     if (!next) return []
@@ -95,13 +95,13 @@ function fitting(
   return singles
 }
 
-function ofOneType(state: ReplicaState, type: TicketType, entry: Wished, besides: Besides): Ticket[] {
+function ofOneType(state: ReplicaState, type: TicketType, entry: WaitingListRequest, besides: PlaceExclusions): SlotRequest[] {
   const { eventId, sells, type: ticketType } = type
   const { count } = entry
   const inventory = state.inventories.get(eventId)
   const priceType = priceOf(type)?.priceType
   if (!inventory || !priceType) return []
-  const ticket = (areaId: string, slot: number): Ticket => ({
+  const ticket = (areaId: string, slot: number): SlotRequest => ({
     pick: 'slot',
     eventId,
     areaId,

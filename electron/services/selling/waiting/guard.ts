@@ -1,10 +1,10 @@
 import { Refusal, type TakenPlace } from '#shared/contract/refusals'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { keyspace } from '../../../data/keyspace'
 import { keptOf } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
-import { type Choice, choose } from '../places/choose'
+import { type PlaceChoice, choose } from '../places/choose'
 import { takenAsShown } from '../places/conflicts'
 import { isPictureWhole } from '../places/sold-out'
 import { dueAt } from './due'
@@ -16,9 +16,9 @@ import { bypassAt, lineAt } from './line'
  */
 export function chooseAfterWaiting(
   { replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>,
-  wanted: readonly Wanted[],
+  wanted: readonly PlaceSelection[],
   options: Parameters<typeof choose>[2],
-): Choice {
+): PlaceChoice {
   const { nowMs, own = [] } = options
   const guarded = [...new Set(wanted.map(({ eventId }) => eventId))].filter(
     eventId =>
@@ -43,7 +43,7 @@ export function chooseAfterWaiting(
 /** Where people wait, the guard judges by the replica. This lets it first hear of places that have just come back. */
 export async function catchUpForWaiting(
   parts: Uses<'connection' | 'replica' | 'clock'>,
-  wanted: readonly Wanted[],
+  wanted: readonly PlaceSelection[],
 ): Promise<void> {
   const entries = [...keptOf(parts.replica.state, keyspace.wish).values()]
   const awaited = wanted.filter(want =>

@@ -3,12 +3,12 @@ import { catalogues } from '#shared/languages/all'
 import { settingOf, venueCharges } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
 import type { TerminalParts } from '../../../terminal/uses'
-import type { Choice } from '../places/choose'
+import type { PlaceChoice } from '../places/choose'
 import type { PostingOptions } from '../posting'
-import { type Sale, sellAtOnceTxn } from '../sales/order-transactions'
+import { type SaleDetails, sellAtOnceTxn } from '../sales/order-transactions'
 
-export interface Offer extends Pick<Sale, 'orderId' | 'buyer' | 'language' | 'others'> {
-  choice: Choice
+export interface WaitingListOffer extends Pick<SaleDetails, 'orderId' | 'buyer' | 'language' | 'others'> {
+  choice: PlaceChoice
   until: string
   customerPhone: string | undefined
 }
@@ -20,13 +20,13 @@ export interface Offer extends Pick<Sale, 'orderId' | 'buyer' | 'language' | 'ot
  */
 export function reserveOffer(
   options: TerminalParts & PostingOptions,
-  { choice, until, customerPhone, ...offer }: Offer,
+  { choice, until, customerPhone, ...offer }: WaitingListOffer,
 ): Promise<number | undefined> {
   const { auditLog, connection, replica, terminalId, clock } = options
   return auditLog.inTurn(async () => {
     const at = instantOf(clock)
     const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)
-    const sale: Omit<Sale, 'lines'> = {
+    const sale: Omit<SaleDetails, 'lines'> = {
       ...offer,
       terminalId,
       seller: terminalId,

@@ -36,14 +36,14 @@ export interface AccessStore {
 /** Whether the access was saved, and the test result of each node. */
 type Saved = { saved: boolean; nodes: NodeTest[] }
 
-type Reached = ClusterAccess & { namespace: string }
+type NamespacedAccess = ClusterAccess & { namespace: string }
 
-export type Access = ReturnType<typeof createAccess>
+export type TillAccessService = ReturnType<typeof createAccess>
 
 /** Which cluster this terminal uses, now and from its next start on, and how it gets there. */
 export function createAccess(options: {
   /** How to reach the cluster in use. No endpoints: the embedded cluster, which starts and stops with the terminal. */
-  inUse: Reached
+  inUse: NamespacedAccess
   dataDir: string
   ownNodeAgent(): NodeAgent | undefined
   /** The folder that holds the terminal's state for the cluster in use. */
@@ -67,7 +67,7 @@ export function createAccess(options: {
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const closing = new AbortController()
   let inUse = options.inUse
-  const listeners = new Set<(access: Reached) => void>()
+  const listeners = new Set<(access: NamespacedAccess) => void>()
 
   const known = ({
     endpoints,
@@ -81,14 +81,14 @@ export function createAccess(options: {
     ...(keeper !== undefined && { isShared: true as const }),
   })
   /** @param isEdit fill in missing credentials from the ones in use, if these nodes may receive them */
-  const wanted = (access: WantedAccess | undefined, isEdit = false): Reached => {
+  const wanted = (access: WantedAccess | undefined, isEdit = false): NamespacedAccess => {
     if (!access) return inUse
     const { endpoints, namespace, ...given } = access
     return { endpoints, namespace, credentials: isEdit ? completed(access, inUse) : given }
   }
 
   /** A terminal has a separate identity in each cluster, with its own numbers and unfinished sales. */
-  const folderIn = async (id: string, given: Reached, here: string | undefined): Promise<string> => {
+  const folderIn = async (id: string, given: NamespacedAccess, here: string | undefined): Promise<string> => {
     const { namespace, hosts, credentials } = given
     // The CA identifies the same inviter, even if a restore gave its cluster a new id.
     const isSameInviter = hosts && inUse.hosts && credentials?.authority === inUse.credentials?.authority
@@ -101,7 +101,7 @@ export function createAccess(options: {
   }
 
   /** Saves the access if a node admits this terminal and no node rules it out. */
-  const save = async (given: Reached): Promise<Saved> => {
+  const save = async (given: NamespacedAccess): Promise<Saved> => {
     expectFreeToLeave(topology())
     const nodes = await testConnection(given)
     const id = nodes.find(({ problem }) => !problem)?.clusterId
@@ -121,7 +121,7 @@ export function createAccess(options: {
   }
 
   /** Switches to new addresses or credentials for the same cluster. */
-  const use = async (next: Reached) => {
+  const use = async (next: NamespacedAccess) => {
     await queue.execute(async () => {
       // An admin may have chosen another cluster for the next start.
       if ((await store.read())?.folder === folder) await store.write(next, folder)
@@ -149,7 +149,7 @@ export function createAccess(options: {
   }
   const joinInviter = async (code: string) =>
     acceptInvitation(code, { folder: name, folderId: await folderId() })
-  const savePatiently = async (granted: Reached): Promise<Saved> => {
+  const savePatiently = async (granted: NamespacedAccess): Promise<Saved> => {
     for (let tries = 1; ; tries++) {
       const result = await save(granted)
       if (result.saved || tries === afterCode.tries) return result
@@ -222,7 +222,7 @@ export function createAccess(options: {
     async lookForInviter(host?: string): Promise<boolean | undefined> {
       if (!inUse.hosts) return undefined
       const at = host === undefined ? inUse : { ...inUse, hosts: [host, ...inUse.hosts] }
-      let next: Reached | undefined
+      let next: NamespacedAccess | undefined
       try {
         next = await refreshed(at, {}, closing.signal)
       } catch {
@@ -233,7 +233,7 @@ export function createAccess(options: {
     },
 
     /** Calls `listener` when the addresses or credentials of the cluster in use change. */
-    onMoved: (listener: (access: Reached) => void) => void listeners.add(listener),
+    onMoved: (listener: (access: NamespacedAccess) => void) => void listeners.add(listener),
 
     /** Keeps an invited till's access valid while the terminal runs. */
     stay({ onShutOut, moveIn }: { onShutOut(): void; moveIn(joined: Joined): Promise<unknown> }) {

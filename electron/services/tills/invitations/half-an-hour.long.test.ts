@@ -5,7 +5,7 @@ import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record
 import { quietLog as log } from '../../../tools/testing/log'
 import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 import { acceptInvitation } from '../access/accept-invitation'
-import { createInvitations, type Invitations } from '.'
+import { createInvitations, type InvitationService } from '.'
 
 const address = '127.0.0.2'
 const minuteMs = 60_000
@@ -13,7 +13,7 @@ const minuteMs = 60_000
 const venue = venueForEachTest()
 let passedMs: number
 let timers: Set<{ at: number; callback(): void }>
-let invitations: Invitations
+let invitations: InvitationService
 let code: string
 
 const clock = {

@@ -6,11 +6,11 @@ import { type BackgroundJob, backgroundJob } from '../../../cluster/background-j
 import { openGateway } from '../../../cluster/etcd/gateway'
 import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record'
 import { releaseFormatVersion } from '../../../data/keyspace'
-import { type Told, toldState, venueFormatVersion } from '../../../data/replica'
+import { type ObservableState, toldState, venueFormatVersion } from '../../../data/replica'
 import type { Computer } from '../../../terminal/computer'
 import { olderTills } from '../../../terminal/format-version'
 import type { Home } from '../../../terminal/home'
-import type { Kept } from '../../../terminal/kept'
+import type { PersistedValue } from '../../../terminal/kept'
 import type { RecordsLater } from '../../../terminal/record-later'
 import type { Uses } from '../../../terminal/uses'
 import { anotherTill } from './another-till'
@@ -23,17 +23,17 @@ import { isOwnAddress, ownAddresses } from './own-addresses'
 import { sellingTills } from './selling-tills'
 import { vouching } from './vouching'
 
-export interface Invitations
-  extends Told<InvitationsState>,
+export interface InvitationService
+  extends ObservableState<InvitationsState>,
     Service<'invitations', 'invite' | 'withdraw' | 'renew' | 'revoke'> {
   /** Invites for a program. @returns the code */
-  codeFor(by: string, wanted: Wanted): Promise<string>
+  codeFor(by: string, wanted: InvitationRequest): Promise<string>
   /** Follows the node agent, once the computer has one. */
   readonly following: BackgroundJob
   close(): Promise<void>
 }
 
-interface Wanted {
+interface InvitationRequest {
   address: string
   keepsData?: boolean | undefined
 }
@@ -48,7 +48,7 @@ interface InvitationsOptions
   home: Omit<Home, 'nodes'> & { readonly nodes?: { endpoints: readonly string[] } | undefined }
   /** This terminal's data folder. */
   dataDir: string
-  store: Kept<InvitedRecord>
+  store: PersistedValue<InvitedRecord>
   namespace: string
 }
 
@@ -56,7 +56,7 @@ interface InvitationsOptions
  * Lets tills on other computers use this computer's nodes. Listens only where a till was invited. Where the venue's
  * computers are the cluster, the node agent invites, and only tills of release 0.10.0 stay here.
  */
-export function createInvitations(options: InvitationsOptions): Invitations {
+export function createInvitations(options: InvitationsOptions): InvitationService {
   const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options
   const nodes = () => home.nodes?.endpoints ?? home.nodeAgent?.state().endpoints.toSorted() ?? []
   const canInvite = () => (home.nodes ?? home.nodeAgent) !== undefined
@@ -157,7 +157,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
     if (presences.size > 0 || welcome || anew) tell()
   })
 
-  const invite = (by: string, { address, keepsData = false }: Wanted, isShown: boolean) =>
+  const invite = (by: string, { address, keepsData = false }: InvitationRequest, isShown: boolean) =>
     inTurn(async () => {
       if (!canInvite()) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
       if (!isOwnAddress(address)) throw new Refusal('ADDRESS_UNUSABLE', { address })

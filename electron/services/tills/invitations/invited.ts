@@ -1,13 +1,13 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
-import type { Kept } from '../../../terminal/kept'
+import type { PersistedValue } from '../../../terminal/kept'
 import { withAllPorts } from './ports'
 import { tillWith, withChanged } from './tills'
 
 export type Invited = ReturnType<typeof keepInvited>
 
 /** The tills on other computers that may use this computer's nodes. A change is saved before it takes effect. */
-export function keepInvited(store: Kept<InvitedRecord>, onChange: () => void) {
+export function keepInvited(store: PersistedValue<InvitedRecord>, onChange: () => void) {
   let record: InvitedRecord | undefined
   const write = async (next: InvitedRecord) => {
     await store.write(next)

@@ -2,7 +2,7 @@ import type { InvitationsState } from '#shared/tills/invitations-contract'
 import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record'
 import type { Clock } from '../../../platform/clock'
 import type { Invited } from './invited'
-import type { Note } from './note'
+import type { InvitationNote } from './note'
 import { type OpenInvitation, openInvitation } from './open-invitation'
 import { withAllPorts } from './ports'
 import { withTill } from './tills'
@@ -17,7 +17,7 @@ export function createInviting(options: {
   onChange(): Promise<void>
   /** The nodes' current ports at an address. */
   portsAt(address: string): readonly number[]
-  note: Note
+  note: InvitationNote
   vouch: Vouching
   clock: Clock
 }) {

@@ -1,13 +1,13 @@
-import type { Action } from '#shared/contract/actions'
+import type { AuditAction } from '#shared/contract/actions'
 import { keyspace } from '../../../data/keyspace'
 import { type RecordsLater, recordLater } from '../../../terminal/record-later'
 
-export type Note = ReturnType<typeof noteIn>
+export type InvitationNote = ReturnType<typeof noteIn>
 
 /** Logs a change of access and audits it in the background: admitting or removing a till must not wait. */
 export function noteIn(terminal: RecordsLater & { terminalId: string }) {
   const { terminalId, log } = terminal
-  return (by: string, done: Action): void => {
+  return (by: string, done: AuditAction): void => {
     log.info(
       { 'event.action': done.action, 'user.name': by, ...done.detail },
       'changed who may use this computer’s nodes',

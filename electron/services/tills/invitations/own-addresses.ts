@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
-import type { Whereabouts } from '../../../cluster/etcd/gateway/inviter'
+import type { InviterLocation } from '../../../cluster/etcd/gateway/inviter'
 
 /** The addresses at which other computers may reach this one. Self-assigned (link-local) addresses are useless. */
 export function ownAddresses(): string[] {
@@ -32,7 +32,7 @@ function ownNames(): string[] {
  * @param address the address at which the till reached this computer
  * @param ports the ports that lead to the nodes
  */
-export const whereabouts = (address: string, ports: readonly number[]): Whereabouts => ({
+export const whereabouts = (address: string, ports: readonly number[]): InviterLocation => ({
   endpoints: ports.map(port => `https://${address}:${port}`),
   hosts: [...new Set([address, ...ownAddresses(), ...ownNames()])],
 })

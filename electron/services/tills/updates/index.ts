@@ -1,11 +1,11 @@
 import type { Service } from '#shared/contract/service'
 import type { UpdatesState } from '#shared/tills/updates-contract'
 import { type BackgroundJob, backgroundJob } from '../../../cluster/background-job'
-import { type Told, toldState } from '../../../data/replica'
+import { type ObservableState, toldState } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
 import { isNewer } from '../../../platform/installation/versions'
 import { buildTarget } from '../../../platform/os'
-import type { Kept } from '../../../terminal/kept'
+import type { PersistedValue } from '../../../terminal/kept'
 import type { Uses } from '../../../terminal/uses'
 import { installUpdate, type Update } from './install'
 import { whyNotNow } from './quiet-time'
@@ -13,13 +13,13 @@ import type { restartStops } from './restart-stops'
 import { readRelease, readTypedSource } from './source'
 
 export interface Updates
-  extends Told<UpdatesState>,
+  extends ObservableState<UpdatesState>,
     Service<'updates', 'lookIn' | 'install'>,
     BackgroundJob {}
 
 interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'> {
   version: string
-  source: Kept<string | undefined>
+  source: PersistedValue<string | undefined>
   /** Where updates are unpacked; undefined where this till cannot install one. */
   versionsDir: (() => string) | undefined
   restartStops(): ReturnType<typeof restartStops>

@@ -1,9 +1,9 @@
 import type { Invocation } from '../../../hosts/cli/command'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
-import { interleavedPairs, type Pair } from '../measure'
+import { interleavedPairs, type BenchPair } from '../measure'
 import { bestInWords, bestResult } from './report'
-import { type BenchHall, type Figures, startTills } from './sell-out'
+import { type BenchHall, type SellOutFigures, startTills } from './sell-out'
 
 /** 2,000 seats. */
 const venue: BenchHall = { rows: 40, blocks: [15, 20, 15] }
@@ -16,7 +16,7 @@ export async function benchBest({ flags, values, io }: Invocation): Promise<numb
   const clients = countOf(values, 'clients', 32)
   const pairs = pairsOf(values)
   await using cluster = await startCluster({ nodes: nodesOf(values) })
-  const onPair = ({ ours, raw }: Pair<Figures>, index: number) =>
+  const onPair = ({ ours, raw }: BenchPair<SellOutFigures>, index: number) =>
     io.err(
       `${index + 1}/${pairs}: ${Math.round(ours.ordersPerSecond)} beside ${Math.round(raw.ordersPerSecond)} ` +
         `orders a second, ${ours.conflictsPerOrder.toFixed(3)} conflicts an order`,
@@ -34,9 +34,9 @@ export async function measureBest(
     clients: number
     pairs: number
     venue: BenchHall
-    onPair?(pair: Pair<Figures>, index: number): void
+    onPair?(pair: BenchPair<SellOutFigures>, index: number): void
   },
-): Promise<Pair<Figures>[]> {
+): Promise<BenchPair<SellOutFigures>[]> {
   const { clients, pairs, onPair } = options
   await using tills = await startTills(cluster, clients, options.venue)
   return await interleavedPairs(pairs, {

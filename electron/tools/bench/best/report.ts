@@ -1,5 +1,5 @@
-import { compare, type Pair } from '../measure'
-import type { Figures } from './sell-out'
+import { compare, type BenchPair } from '../measure'
+import type { SellOutFigures } from './sell-out'
 
 /** The `--json` result: `ours` asks for the best seats, `raw` for any places. */
 export interface BestResult {
@@ -7,17 +7,17 @@ export interface BestResult {
   ratio: number
   interval: [low: number, high: number]
   pairs: number
-  ours: Figures
-  raw: Figures
+  ours: SellOutFigures
+  raw: SellOutFigures
   /** Hold requests that got no seats, per order of `ours`. */
   conflictsPerOrder: number
 }
 
 /** Each figure is the median over the pairs. */
-export function bestResult(pairs: readonly Pair<Figures>[]): BestResult {
-  const figure = (name: keyof Figures) => compare(pairs, figures => figures[name])
+export function bestResult(pairs: readonly BenchPair<SellOutFigures>[]): BestResult {
+  const figure = (name: keyof SellOutFigures) => compare(pairs, figures => figures[name])
   const rate = figure('ordersPerSecond')
-  const of = (side: 'ours' | 'raw'): Figures => ({
+  const of = (side: 'ours' | 'raw'): SellOutFigures => ({
     ordersPerSecond: rate[side].median,
     p95Ms: figure('p95Ms')[side].median,
     conflictsPerOrder: figure('conflictsPerOrder')[side].median,

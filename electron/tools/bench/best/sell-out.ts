@@ -8,7 +8,7 @@ import { startTerminalProcesses } from '../terminal-processes'
 import type { BestTasks, Choosing } from './terminal-process'
 
 /** The figures of selling out one event. */
-export interface Figures {
+export interface SellOutFigures {
   ordersPerSecond: number
   p95Ms: number
   conflictsPerOrder: number
@@ -16,9 +16,9 @@ export interface Figures {
 }
 
 /** Terminals that sell one event after another, each to its last place. */
-export interface Tills extends AsyncDisposable {
+export interface SellOutTills extends AsyncDisposable {
   /** @throws Error unless every place was sold once. */
-  sellOut(choosing: Choosing): Promise<Figures>
+  sellOut(choosing: Choosing): Promise<SellOutFigures>
 }
 
 /** A hall with two aisles. The standing area has the same capacity. */
@@ -27,7 +27,7 @@ export interface BenchHall {
   blocks: readonly number[]
 }
 
-export async function startTills(cluster: TestCluster, count: number, venue: BenchHall): Promise<Tills> {
+export async function startTills(cluster: TestCluster, count: number, venue: BenchHall): Promise<SellOutTills> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
   const { endpoints } = cluster

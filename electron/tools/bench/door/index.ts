@@ -1,4 +1,4 @@
-import type { Command } from '../../../hosts/cli/command'
+import type { CliCommand } from '../../../hosts/cli/command'
 import { Running } from '../../../terminal/running'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { countOf, nodesOf } from '../flags'
@@ -33,7 +33,7 @@ async function verdictMs(cluster: TestCluster, tickets: number) {
   }
 }
 
-export const benchDoor: Command['run'] = async ({ values, flags, io, signal }) => {
+export const benchDoor: CliCommand['run'] = async ({ values, flags, io, signal }) => {
   const [tickets, doors] = [countOf(values, 'tickets', 10_000), countOf(values, 'clients', 10)]
   await using cluster = await startCluster({ nodes: nodesOf(values) })
   const p95Ms = await verdictMs(cluster, tickets)

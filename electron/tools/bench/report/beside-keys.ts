@@ -4,19 +4,19 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import { readReport } from '../../../data/warehouse/reports/read'
 import type { Store } from '../../../data/warehouse/store'
-import { interleavedPairs, type Pair } from '../measure'
+import { interleavedPairs, type BenchPair } from '../measure'
 
 /** Revenue by type of event, in minor units. */
-type Answer = ReadonlyMap<string, number>
+type FiguresByKey = ReadonlyMap<string, number>
 
 /** Times revenue by type of event, in milliseconds: read from the copy, and added up from the keys. */
 export async function measureBesideKeys(
   connection: Connection,
   store: Store,
   pairs: number,
-): Promise<Pair[]> {
+): Promise<BenchPair[]> {
   const answers = new Set<string>()
-  const timed = async (ask: () => Promise<Answer>) => {
+  const timed = async (ask: () => Promise<FiguresByKey>) => {
     const from = performance.now()
     const answer = await ask()
     const ms = performance.now() - from
@@ -31,14 +31,14 @@ export async function measureBesideKeys(
   return measured
 }
 
-async function fromCopy(store: Store): Promise<Answer> {
+async function fromCopy(store: Store): Promise<FiguresByKey> {
   const filter = { from: '1970-01-01', until: '9999-12-31' }
   const rows = await readReport(store, 'by-event-type', filter)
   return new Map(rows.map(row => [String(row[0]), Number(row.at(-1))]))
 }
 
 /** As TickETCD did: every order is read and added up, page by page; nothing of it is checked. */
-async function fromKeys(connection: Connection): Promise<Answer> {
+async function fromKeys(connection: Connection): Promise<FiguresByKey> {
   const types = new Map<string, string>()
   for await (const { kvs } of connection.pages(keyspace.event.prefix()))
     for (const { value } of kvs) {

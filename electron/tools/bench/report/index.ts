@@ -9,14 +9,14 @@ import type { Invocation } from '../../../hosts/cli/command'
 import { startCluster } from '../../testing/cluster'
 import { quietLog } from '../../testing/log'
 import { countOf, pairsOf } from '../flags'
-import { type Pair, report } from '../measure'
+import { type BenchPair, report } from '../measure'
 import { writeSoldOrders } from '../population'
 import { measureBesideKeys } from './beside-keys'
 import { measureEachReport, type ReportTime, repeatSales } from './many-tickets'
 
-interface Measured {
+interface ReportBenchResult {
   /** Milliseconds that the copy and the keys each took to answer. */
-  pairs: Pair[]
+  pairs: BenchPair[]
   /** How fast the copy was built from the existing orders. */
   ordersPerSecond: number
   /** The number of tickets that `times` was measured with. */
@@ -58,7 +58,7 @@ export async function benchReport({ flags, values, io }: Invocation): Promise<nu
 export async function measureReport(
   connection: Connection,
   { orders, tickets, pairs }: { orders: number; tickets: number; pairs: number },
-): Promise<Measured> {
+): Promise<ReportBenchResult> {
   await writeSoldOrders(connection, orders)
   const { revision } = await connection.range('', '\0', { limit: 1 })
   const { name, momentOf } = await venueDays(connection)

@@ -3,7 +3,7 @@ import type { Invocation } from '../../../hosts/cli/command'
 import { startCluster } from '../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
 import { besideInWords, saleInWords } from './report'
-import { measureRow, type Row, titles } from './rows'
+import { measureRow, type BenchRowName, titles } from './rows'
 
 /**
  * `cli bench sale`: orders a second that terminals commit, beside bare clients that ask exactly the same of the
@@ -13,7 +13,7 @@ export async function benchSale({ flags, values, io }: Invocation): Promise<numb
   const clients = countOf(values, 'clients', 16)
   const pairs = pairsOf(values)
   await using cluster = await startCluster({ nodes: nodesOf(values) })
-  const measure = (row: Row) => measureRow(cluster, row, { clients, pairs, io })
+  const measure = (row: BenchRowName) => measureRow(cluster, row, { clients, pairs, io })
   const atOnce = await measure('atOnce')
   const held = await measure('held')
   const transactionsAlone = await measure('transactionsAlone')
@@ -24,6 +24,6 @@ export async function benchSale({ flags, values, io }: Invocation): Promise<numb
   io.out(`Load of this computer: ${loadavg()[0]}`)
   for (const line of besideInWords(clients)) io.out(line)
   for (const [row, measured] of Object.entries({ atOnce, held, transactionsAlone }))
-    for (const line of saleInWords(titles[row as Row], measured)) io.out(line)
+    for (const line of saleInWords(titles[row as BenchRowName], measured)) io.out(line)
   return 0
 }

@@ -1,5 +1,5 @@
-import { compare, type Estimate, type Pair } from '../measure'
-import type { Figures } from './terminals'
+import { compare, type Estimate, type BenchPair } from '../measure'
+import type { ThroughputFigures } from './terminals'
 
 /** The `--json` result for one way of selling. */
 export interface SaleResult {
@@ -7,14 +7,14 @@ export interface SaleResult {
   ratio: number
   interval: [low: number, high: number]
   pairs: number
-  ours: Figures
-  raw: Figures
+  ours: ThroughputFigures
+  raw: ThroughputFigures
   p95Ratio: Estimate
   nodesCpuRatio: number
   nodesBytesRatio: number
 }
 
-export function saleResult(pairs: readonly Pair<Figures>[]): SaleResult {
+export function saleResult(pairs: readonly BenchPair<ThroughputFigures>[]): SaleResult {
   const rate = compare(pairs, figures => figures.ordersPerSecond)
   const p50 = compare(pairs, figures => figures.p50Ms)
   const p95 = compare(pairs, figures => figures.p95Ms)

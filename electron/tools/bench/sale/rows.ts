@@ -1,8 +1,8 @@
 import type { Io } from '../../../hosts/cli/command'
 import type { TestCluster } from '../../testing/cluster'
-import { interleavedPairs, type Pair } from '../measure'
+import { interleavedPairs, type BenchPair } from '../measure'
 import { type SaleResult, saleResult } from './report'
-import { type Figures, startTerminals, type TerminalsOptions } from './terminals'
+import { type ThroughputFigures, startTerminals, type TerminalsOptions } from './terminals'
 
 /** How long each side of a pair is loaded. Sales that are under way at the end do not count, so each client needs time for many. */
 const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
@@ -15,9 +15,9 @@ const rows = {
   held: { way: 'held', watching: true },
   transactionsAlone: { way: 'at-once', watching: false },
 } as const
-export type Row = keyof typeof rows
+export type BenchRowName = keyof typeof rows
 
-export const titles: Record<Row, string> = {
+export const titles: Record<BenchRowName, string> = {
   atOnce: 'Sold at once, in one transaction',
   held: 'Held, then sold',
   transactionsAlone: 'Sold at once, beside bare clients that do not watch',
@@ -26,10 +26,10 @@ export const titles: Record<Row, string> = {
 /** Measures one row, and prints each pair as it finishes. */
 export async function measureRow(
   cluster: TestCluster,
-  row: Row,
+  row: BenchRowName,
   { clients, pairs, io }: { clients: number; pairs: number; io: Io },
 ): Promise<SaleResult> {
-  const onPair = ({ ours, raw }: Pair<Figures>, index: number) =>
+  const onPair = ({ ours, raw }: BenchPair<ThroughputFigures>, index: number) =>
     io.err(
       `${titles[row]} ${index + 1}/${pairs}: ` +
         `${Math.round(ours.ordersPerSecond)} beside ${Math.round(raw.ordersPerSecond)} orders a second`,
@@ -48,9 +48,9 @@ export async function measureSale(
     pairs: number
     loadMs: number
     warmUps: number
-    onPair?(pair: Pair<Figures>, index: number): void
+    onPair?(pair: BenchPair<ThroughputFigures>, index: number): void
   },
-): Promise<Pair<Figures>[]> {
+): Promise<BenchPair<ThroughputFigures>[]> {
   const { pairs, loadMs, warmUps, onPair } = options
   await using terminals = await startTerminals(cluster, options)
   const ours = () => terminals.sell(loadMs)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace, slotPart } from '../../../data/keyspace'
 import { timesAgain } from '../again'
-import type { BareClient, Prepared } from '../bare-client'
+import type { BareClient, PreparedTransaction } from '../bare-client'
 import { Stock } from './stock'
 
 /** A fake client that prepares nothing and only records the transactions' keys. */
@@ -12,7 +12,7 @@ function keysOnly(): { bare: BareClient; keys: string[] } {
   const bare: BareClient = {
     prepare(txn) {
       for (const op of txn.success) if (op.op === 'put') keys.push(op.key)
-      const prepared: Prepared = { request: {}, revisions: [], moved: [] }
+      const prepared: PreparedTransaction = { request: {}, revisions: [], moved: [] }
       return prepared
     },
     learn() {},

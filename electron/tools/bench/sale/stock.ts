@@ -1,6 +1,6 @@
 import type { Txn } from '../../../cluster/etcd/model'
 import { again, timesAgain } from '../again'
-import type { BareClient, Prepared } from '../bare-client'
+import type { BareClient, PreparedTransaction } from '../bare-client'
 
 /** How many orders are kept for replay; each is used ten times. */
 const keptOrders = 100
@@ -8,7 +8,7 @@ const keptOrders = 100
 /** The queue of orders that a bare client sends, copied from its terminal's transactions. */
 export class Stock {
   #made: { order: Txn[]; time: number }[] = []
-  #ready: Prepared[][] = []
+  #ready: PreparedTransaction[][] = []
 
   constructor(private readonly bare: BareClient) {}
 
@@ -35,7 +35,7 @@ export class Stock {
   }
 
   /** @returns undefined when none is left. */
-  take(): Prepared[] | undefined {
+  take(): PreparedTransaction[] | undefined {
     return this.#ready.shift()
   }
 }

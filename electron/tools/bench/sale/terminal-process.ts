@@ -3,7 +3,7 @@ import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { orderMinor, wanted } from '../arena'
 import { serveTasks } from '../processes'
 import { closedLoop, type Load } from './closed-loop'
-import { type Arena, endTill, restock, sendAll, startTill, type Till } from './till'
+import { type BenchEvent, endTill, restock, sendAll, startTill, type BenchTill } from './till'
 
 /*
  * A process with some terminals of `bench sale`, and as many bare clients, which repeat in a namespace of their own
@@ -11,10 +11,10 @@ import { type Arena, endTill, restock, sendAll, startTill, type Till } from './t
  */
 
 /** `at-once`: found, claimed and sold in one transaction; `held`: one that holds, one that commits. */
-export type Way = 'at-once' | 'held'
+export type BenchSaleMode = 'at-once' | 'held'
 
-let tills: Till[] = []
-let way: Way = 'at-once'
+let tills: BenchTill[] = []
+let way: BenchSaleMode = 'at-once'
 
 /**
  * Each terminal's next sale, prepared during the current sale. That stands in for the time a cashier takes to choose,
@@ -41,25 +41,25 @@ async function sellOrder({ id, selling, seller }: TestTerminal, eventId: string)
   await selling.commit(seller, { basketId, orderId, payments })
 }
 
-interface StartInput {
+interface BenchStartInput {
   endpoints: string[]
   namespace: string
   bareNamespace: string
   /** One terminal each. */
   ids: string[]
-  way: Way
+  way: BenchSaleMode
   /** Whether each bare client has a bare watch, as each terminal has its own. */
   watching: boolean
 }
 
 interface SellInput {
-  arena: Arena
+  arena: BenchEvent
   forMs: number
   ordersAtMost: number
 }
 
 const tasks = {
-  async start(options: StartInput): Promise<void> {
+  async start(options: BenchStartInput): Promise<void> {
     way = options.way
     tills = await Promise.all(options.ids.map(id => startTill(options, id)))
     if (options.watching) for (const { bare } of tills) await bare.watch()
@@ -68,7 +68,7 @@ const tasks = {
   /** Every terminal sells one order after another, at most `ordersAtMost` each. @returns also how many were sold. */
   async sell({ arena, forMs, ordersAtMost }: SellInput): Promise<Load & { sold: number }> {
     const { eventId, revision } = arena
-    const done = new Map<Till, Txn[][]>(tills.map(till => [till, []]))
+    const done = new Map<BenchTill, Txn[][]>(tills.map(till => [till, []]))
     for (const { terminal, sent } of tills) {
       await terminal.replica.reached(revision)
       sent.take()
@@ -94,7 +94,7 @@ const tasks = {
     }),
 }
 
-export type TerminalTasks = typeof tasks
+export type BenchTerminalTasks = typeof tasks
 
 serveTasks(tasks, async () => {
   for (const till of tills) await endTill(till)

@@ -8,10 +8,10 @@ import { percentile } from '../latencies'
 import { usedSeconds, writtenBytes } from '../process-costs'
 import { startTerminalProcesses } from '../terminal-processes'
 import type { Load } from './closed-loop'
-import type { TerminalTasks, Way } from './terminal-process'
+import type { BenchTerminalTasks, BenchSaleMode } from './terminal-process'
 
 /** The figures of one period of load. */
-export interface Figures {
+export interface ThroughputFigures {
   ordersPerSecond: number
   p50Ms: number
   p95Ms: number
@@ -23,9 +23,9 @@ export interface Figures {
 /** Terminals in processes of their own, and beside each a bare client. */
 export interface Terminals extends AsyncDisposable {
   /** All terminals sell a fresh event, for `forMs` or until half of it is sold. */
-  sell(forMs: number): Promise<Figures>
+  sell(forMs: number): Promise<ThroughputFigures>
   /** The bare clients replay the terminals' transactions, for at most `forMs`. */
-  repeat(forMs: number): Promise<Figures>
+  repeat(forMs: number): Promise<ThroughputFigures>
   /** Runs both sides once and ignores the result. */
   warmUp(forMs: number): Promise<void>
   /** @throws Error unless the cluster has each acknowledged order, and no other. */
@@ -35,7 +35,7 @@ export interface Terminals extends AsyncDisposable {
 export interface TerminalsOptions {
   count: number
   /** How they sell. */
-  way: Way
+  way: BenchSaleMode
   /** Whether each bare client has a bare watch, as each terminal has its own. */
   watching: boolean
 }
@@ -50,7 +50,7 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   const venue: Connection = cluster.connection(namespace)
   const bareVenue: Connection = cluster.connection(bareNamespace)
   const { endpoints } = cluster
-  const processes = await startTerminalProcesses<TerminalTasks>(
+  const processes = await startTerminalProcesses<BenchTerminalTasks>(
     await bundled(join(import.meta.dirname, 'terminal-process.ts')),
     count,
     (process, ids) => process.ask('start', { endpoints, namespace, bareNamespace, ids, way, watching }),
@@ -95,7 +95,7 @@ async function costsOf({ nodes }: TestCluster) {
   return { seconds: await usedSeconds(pids).catch(untold), bytes: await writtenBytes(pids).catch(untold) }
 }
 
-async function figuresOf(cluster: TestCluster, work: () => Promise<Load[]>): Promise<Figures> {
+async function figuresOf(cluster: TestCluster, work: () => Promise<Load[]>): Promise<ThroughputFigures> {
   const before = await costsOf(cluster)
   const loads = await work()
   const after = await costsOf(cluster)

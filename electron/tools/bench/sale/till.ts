@@ -3,12 +3,12 @@ import type { Txn } from '../../../cluster/etcd/model'
 import { quietLog } from '../../testing/log'
 import { startTerminal, type TestTerminal } from '../../testing/terminal'
 import { ticketTypeKey } from '../arena'
-import { type BareClient, type Prepared, startBareClient } from '../bare-client'
+import { type BareClient, type PreparedTransaction, startBareClient } from '../bare-client'
 import { type Recorded, recorded } from '../recorded'
 import { Stock } from './stock'
 
 /** A terminal, and beside it a bare client that makes the same transactions in a namespace of its own. */
-export interface Till {
+export interface BenchTill {
   terminal: TestTerminal
   sent: Recorded
   bare: BareClient
@@ -16,7 +16,7 @@ export interface Till {
 }
 
 /** The event to sell, which exists in both namespaces. */
-export interface Arena {
+export interface BenchEvent {
   eventId: string
   /** The revision at which it was opened in the terminals' namespace. */
   revision: number
@@ -30,7 +30,7 @@ const stockFactor = 5
 export async function startTill(
   options: { endpoints: string[]; namespace: string; bareNamespace: string },
   id: string,
-): Promise<Till> {
+): Promise<BenchTill> {
   const { endpoints, namespace, bareNamespace } = options
   const sent = recorded(connect({ endpoints, namespace, seed: id, log: quietLog }))
   const terminal = await startTerminal({ connection: () => sent.connection }, { id, namespace })
@@ -41,17 +41,17 @@ export async function startTill(
 }
 
 /** Prepares the bare client's requests from the orders its terminal `made`, outside the measured time. */
-export function restock({ bare, stock }: Till, { eventId, bareRevision }: Arena, made: Txn[][]): void {
+export function restock({ bare, stock }: BenchTill, { eventId, bareRevision }: BenchEvent, made: Txn[][]): void {
   bare.learn(ticketTypeKey(eventId), bareRevision)
   for (const order of made) stock.add(order)
   stock.fill(Math.max(50, stockFactor * made.length))
 }
 
-export async function sendAll(bare: BareClient, order: readonly Prepared[]): Promise<void> {
+export async function sendAll(bare: BareClient, order: readonly PreparedTransaction[]): Promise<void> {
   for (const prepared of order) await bare.send(prepared)
 }
 
-export async function endTill({ terminal, bare }: Till): Promise<void> {
+export async function endTill({ terminal, bare }: BenchTill): Promise<void> {
   bare.close()
   await terminal[Symbol.asyncDispose]()
 }

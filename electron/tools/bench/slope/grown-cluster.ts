@@ -3,7 +3,7 @@ import { startCluster, type TestCluster } from '../../testing/cluster'
 import { openArena } from '../arena'
 import { writeSoldOrders } from '../population'
 import { startProcess, type TaskProcess } from '../processes'
-import type { Arena } from '../sale/till'
+import type { BenchEvent } from '../sale/till'
 import type { Commits, SlopeTasks } from './terminal-process'
 
 /** A cluster that already has `orders` orders, and a terminal that sells more. */
@@ -46,7 +46,7 @@ async function grow(
   await terminal.ask('start', { endpoints, namespace, bareNamespace })
   const eventId = 'evening'
   const bareRevision = await openArena(cluster.connection(bareNamespace), eventId, capacity)
-  const arena: Arena = { eventId, revision: await openArena(venue, eventId, capacity), bareRevision }
+  const arena: BenchEvent = { eventId, revision: await openArena(venue, eventId, capacity), bareRevision }
   const members = await venue.members()
   return {
     orders,

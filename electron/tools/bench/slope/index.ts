@@ -2,7 +2,7 @@ import type { Invocation } from '../../../hosts/cli/command'
 import { countOf, nodesOf, pairsOf } from '../flags'
 import { percentile } from '../latencies'
 import { type GrownCluster, growCluster } from './grown-cluster'
-import { type Round, slopeInWords, slopeResult } from './report'
+import { type SlopeRound, slopeInWords, slopeResult } from './report'
 
 /** On each cluster in each round. */
 const commitsPerRound = 60
@@ -56,12 +56,12 @@ export async function measureSlope(
     rounds: number
     warmUps: number
     commitsPerRound: number
-    onRound?(round: Round, index: number): void
+    onRound?(round: SlopeRound, index: number): void
   },
-): Promise<Round[]> {
-  const measured: Round[] = []
+): Promise<SlopeRound[]> {
+  const measured: SlopeRound[] = []
   for (let index = -options.warmUps; index < options.rounds; index++) {
-    const round: Round = []
+    const round: SlopeRound = []
     for (let turn = 0; turn < clusters.length; turn++) {
       const place = (index + options.warmUps + turn) % clusters.length
       const cluster = clusters[place]

@@ -2,7 +2,7 @@ import { compare, type Estimate, estimate } from '../measure'
 import { logLogSlope } from './log-log'
 
 /** The p50 of a commit on each cluster, right after each other: the transaction by a terminal, and by a bare client. */
-export type Round = { orders: number; oursMs: number; rawMs: number }[]
+export type SlopeRound = { orders: number; oursMs: number; rawMs: number }[]
 
 /** The exponent with which a commit's p50 grows with the number of earlier orders: the median over the rounds. */
 export interface Slope {
@@ -21,7 +21,7 @@ export interface SlopeResult extends Slope {
   sizes: { orders: number; ours: Estimate; raw: Estimate }[]
 }
 
-export function slopeResult(rounds: readonly Round[]): SlopeResult {
+export function slopeResult(rounds: readonly SlopeRound[]): SlopeResult {
   const slopeOf = (side: 'oursMs' | 'rawMs'): Slope => {
     const { median, low, high } = estimate(
       rounds.map(round => logLogSlope(round.map(each => ({ x: each.orders, y: each[side] })))),

@@ -1,7 +1,7 @@
 import { cash, newSale } from '../../testing/terminal'
 import { orderMinor, ticketTypeKey, wanted } from '../arena'
 import { serveTasks } from '../processes'
-import { type Arena, endTill, startTill, type Till } from '../sale/till'
+import { type BenchEvent, endTill, startTill, type BenchTill } from '../sale/till'
 
 /* The terminal of `bench slope` on one of its clusters, and a bare client beside it. */
 
@@ -11,7 +11,7 @@ export interface Commits {
   rawMs: number[]
 }
 
-let till: Till | undefined
+let till: BenchTill | undefined
 
 const timed = async (work: Promise<unknown>): Promise<number> => {
   const startedAt = performance.now()
@@ -21,7 +21,7 @@ const timed = async (work: Promise<unknown>): Promise<number> => {
 
 /** Holds and commits an order, then has the bare client make the same two transactions. */
 async function commit(
-  { terminal, sent, bare }: Till,
+  { terminal, sent, bare }: BenchTill,
   eventId: string,
 ): Promise<{ ours: number; raw: number }> {
   const { selling, seller } = terminal
@@ -42,7 +42,7 @@ const tasks = {
   },
 
   /** `count` orders, one after another. */
-  async commits({ arena, count }: { arena: Arena; count: number }): Promise<Commits> {
+  async commits({ arena, count }: { arena: BenchEvent; count: number }): Promise<Commits> {
     if (!till) throw new Error('The terminal has not been started')
     await till.terminal.replica.reached(arena.revision)
     till.bare.learn(ticketTypeKey(arena.eventId), arena.bareRevision)

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { launchBrowser, press, shown } from './browser'
-import type { Start } from './report'
+import type { StartupTimes } from './report'
 
 const project = join(import.meta.dirname, '..', '..', '..', '..')
 
@@ -54,7 +54,7 @@ async function end(child: ChildProcess): Promise<void> {
  * Starts the application of `dataDir`, opens the page in a new browser, signs in, and opens the event that is first in
  * the list, until its venue is shown.
  */
-export async function startToCounter(dataDir: string, ...flags: string[]): Promise<Start> {
+export async function startToCounter(dataDir: string, ...flags: string[]): Promise<StartupTimes> {
   const startedAt = performance.now()
   const application = await startApplication(dataDir, ...flags)
   const addressAt = performance.now()

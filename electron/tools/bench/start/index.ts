@@ -6,10 +6,10 @@ import { obtainEtcd } from '../../../cluster/etcd/local'
 import type { Invocation } from '../../../hosts/cli/command'
 import { quietLog } from '../../testing/log'
 import { pairsOf } from '../flags'
-import { interleavedPairs, type Pair } from '../measure'
+import { interleavedPairs, type BenchPair } from '../measure'
 import { startToCounter } from './application'
 import { openPage, startCluster } from './bare'
-import { type Start, startInWords, startResult } from './report'
+import { type StartupTimes, startInWords, startResult } from './report'
 
 /**
  * `cli bench start`: a second `npm start` until its counter answers, beside the bare start of the same cluster and a
@@ -17,7 +17,7 @@ import { type Start, startInWords, startResult } from './report'
  */
 export async function benchStart({ flags, values, io }: Invocation): Promise<number> {
   const pairs = pairsOf(values)
-  const onPair = ({ ours, raw }: Pair<Start>, index: number) =>
+  const onPair = ({ ours, raw }: BenchPair<StartupTimes>, index: number) =>
     io.err(`${index + 1}/${pairs}: ${totalMs(ours)} ms beside ${totalMs(raw)} ms`)
   const result = startResult(await measureStart({ pairs, onPair }))
   if (flags.json) io.out(JSON.stringify({ name: 'start', ...result }))
@@ -25,13 +25,13 @@ export async function benchStart({ flags, values, io }: Invocation): Promise<num
   return 0
 }
 
-const totalMs = ({ serverMs, pageMs }: Start) => Math.round(serverMs + pageMs)
+const totalMs = ({ serverMs, pageMs }: StartupTimes) => Math.round(serverMs + pageMs)
 
 /** An unmeasured first start builds the application and fills the folder with the demo venue. */
 export async function measureStart(options: {
   pairs: number
-  onPair?(pair: Pair<Start>, index: number): void
-}): Promise<Pair<Start>[]> {
+  onPair?(pair: BenchPair<StartupTimes>, index: number): void
+}): Promise<BenchPair<StartupTimes>[]> {
   const { pairs, onPair } = options
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-start-'))
   try {

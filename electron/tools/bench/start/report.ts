@@ -1,7 +1,7 @@
-import { compare, type Pair } from '../measure'
+import { compare, type BenchPair } from '../measure'
 
 /** One start, in its two halves. */
-export interface Start {
+export interface StartupTimes {
   /** Ours: until `npm start` says its address. Raw: until a quorum of bare etcd processes answers. */
   serverMs: number
   /** From then until a new browser shows a working counter (ours) or a static file (raw). */
@@ -14,11 +14,11 @@ export interface StartResult {
   ratio: number
   interval: [low: number, high: number]
   pairs: number
-  ours: Start & { totalMs: number }
-  raw: Start & { totalMs: number }
+  ours: StartupTimes & { totalMs: number }
+  raw: StartupTimes & { totalMs: number }
 }
 
-export function startResult(pairs: readonly Pair<Start>[]): StartResult {
+export function startResult(pairs: readonly BenchPair<StartupTimes>[]): StartResult {
   const total = compare(pairs, start => start.serverMs + start.pageMs)
   const server = compare(pairs, start => start.serverMs)
   const page = compare(pairs, start => start.pageMs)

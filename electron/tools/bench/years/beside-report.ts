@@ -1,7 +1,7 @@
 import { percentile } from '../latencies'
 
 /** One run of a work: how long it took, and how long each sale took, beside it and without it. */
-export interface Round {
+export interface WorkloadRound {
   name: string
   workMs: number
   besideMs: number[]
@@ -13,7 +13,7 @@ export interface Round {
 const rounded = (value: number, digits: number) => Number(value.toFixed(digits))
 
 /** For each work, the sales of all its rounds together. */
-export function besideResult(rounds: readonly Round[]) {
+export function besideResult(rounds: readonly WorkloadRound[]) {
   return [...new Set(rounds.map(({ name }) => name))].map(name => {
     const own = rounds.filter(round => round.name === name)
     const at = (share: number) => {

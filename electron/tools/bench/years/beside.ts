@@ -9,7 +9,7 @@ import type { Invocation } from '../../../hosts/cli/command'
 import { ensureBuilt, inBuild } from '../../testing/built'
 import { told } from '../../testing/told'
 import { countOf } from '../flags'
-import { besideInWords, besideResult, type Round } from './beside-report'
+import { besideInWords, besideResult, type WorkloadRound } from './beside-report'
 import { openCounter, withTill } from './running-till'
 import { type AgedVenue, fillVenue } from './venues'
 
@@ -19,10 +19,10 @@ const betweenSalesMs = 400
 const aloneMs = 15_000
 
 /** Resolves when it is done. */
-type Work = (terminal: TerminalClient, venue: AgedVenue) => Promise<unknown>
+type BenchWorkload = (terminal: TerminalClient, venue: AgedVenue) => Promise<unknown>
 
 const upkeep =
-  (task: 'compact' | 'defragment'): Work =>
+  (task: 'compact' | 'defragment'): BenchWorkload =>
   async ({ cluster }) => {
     await cluster.begin({ task })
     const ended = await told(
@@ -33,7 +33,7 @@ const upkeep =
       throw new Error(`The task ${task} failed: ${JSON.stringify(ended.task?.problem)}`)
   }
 
-const works: Record<string, Work> = {
+const works: Record<string, BenchWorkload> = {
   async backup({ backups }) {
     await backups.backUp({})
     const { problem } = await told(backups.state({}), ({ task }) => !task)
@@ -57,7 +57,7 @@ const works: Record<string, Work> = {
 }
 
 /** The size of the largest node's file, and of what it holds, in MB. The health feed asks the nodes every second. */
-async function sizesMb({ cluster }: TerminalClient): Promise<Round['after']> {
+async function sizesMb({ cluster }: TerminalClient): Promise<WorkloadRound['after']> {
   const freshAt = Date.now() + 2_000
   const { space } = await told(cluster.health({}), ({ at }) => Date.parse(at) > freshAt)
   return { fileMb: (space.fileBytes ?? 0) / 1e6, usedMb: (space.usedBytes ?? 0) / 1e6 }
@@ -91,14 +91,14 @@ export function measureBeside(
   venue: AgedVenue,
   rounds: number,
   say: (line: string) => void,
-): Promise<Round[]> {
+): Promise<WorkloadRound[]> {
   return withTill(venue, async terminal => {
     const alone = () => sellDuring(terminal, () => pause(aloneMs))
     await told(terminal.reports.state({}), ({ phase }) => phase === 'live')
     // The third node starts late, a backup may be due, and new code is slow.
     for (let n = 0; n < 2; n++) await alone()
     await told(terminal.backups.state({}), ({ task }) => !task)
-    const measured: Round[] = []
+    const measured: WorkloadRound[] = []
     let before = await alone()
     for (let round = 1; round <= rounds; round++)
       for (const [name, work] of Object.entries(works)) {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Invocation } from '../../../hosts/cli/command'
 import { ensureBuilt } from '../../testing/built'
 import { countOf } from '../flags'
-import { type Measured, yearsInWords, yearsResult } from './report'
+import { type AgedVenueResult, yearsInWords, yearsResult } from './report'
 import { startAndSell } from './start'
 import { type AgedVenue, fillVenue } from './venues'
 
@@ -17,7 +17,7 @@ export async function benchYears({ flags, values, io }: Invocation): Promise<num
   const folder = await mkdtemp(join(tmpdir(), 'box-office-years-'))
   try {
     await ensureBuilt()
-    const all: (Measured & { venue: AgedVenue })[] = []
+    const all: (AgedVenueResult & { venue: AgedVenue })[] = []
     for (const orders of [0, ...sizes.filter(size => size < most), most]) {
       io.err(`Filling a venue with ${orders} orders`)
       const venue = await fillVenue(join(folder, `${orders}-orders`), orders)

@@ -1,9 +1,9 @@
-import type { Start } from './start'
+import type { AgedStartupFigures } from './start'
 
 /** The starts of one venue, one for each round. */
-export interface Measured {
+export interface AgedVenueResult {
   orders: number
-  starts: Start[]
+  starts: AgedStartupFigures[]
 }
 
 function median(values: readonly number[]): number {
@@ -13,15 +13,15 @@ function median(values: readonly number[]): number {
 }
 
 /** The medians of each venue. A ratio is to the start of the first venue in the same round. */
-export function yearsResult(all: readonly Measured[]) {
+export function yearsResult(all: readonly AgedVenueResult[]) {
   return all.map(({ orders, starts }) => {
-    const usual = (figure: (start: Start) => number | undefined) =>
+    const usual = (figure: (start: AgedStartupFigures) => number | undefined) =>
       Math.round(median(starts.flatMap(start => figure(start) ?? [])))
-    const ratio = (figure: (start: Start) => number) =>
+    const ratio = (figure: (start: AgedStartupFigures) => number) =>
       Number(
         median(starts.map((start, round) => figure(start) / figure(all[0]?.starts[round] ?? start))).toFixed(2),
       )
-    const whole = (start: Start) => start.etcdMs + start.tillMs
+    const whole = (start: AgedStartupFigures) => start.etcdMs + start.tillMs
     return {
       orders,
       startMs: usual(whole),

@@ -12,7 +12,7 @@ import { openCounter, withTill } from './running-till'
 import { type AgedVenue, pastSeed } from './venues'
 
 /** One start of a venue. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
-export interface Start {
+export interface AgedStartupFigures {
   /** From the start of the process until a quorum answers. */
   etcdMs: number
   /** From then until an admin has signed in and sold a ticket. */
@@ -56,7 +56,7 @@ function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): strin
  * Starts the built till of a venue with its three nodes, sells a ticket, and ends it.
  * @param waitsForReports it ends only once the reports' copy is made, so that later starts need not make it
  */
-export async function startAndSell(venue: AgedVenue, waitsForReports = false): Promise<Start> {
+export async function startAndSell(venue: AgedVenue, waitsForReports = false): Promise<AgedStartupFigures> {
   const { dataDir, orders } = venue
   const endpoints = (await readOrDrawCluster(dataDir, 3)).nodes.map(clientUrl)
   const startedAt = performance.now()

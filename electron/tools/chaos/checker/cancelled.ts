@@ -1,18 +1,18 @@
-import type { Step } from '../history'
-import { isKind, type Violation, type World } from './world'
+import type { HistoryStep } from '../history'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /** Checks that an event has no claims once its cancellation is marked done, and never gets any again. */
 export class Cancelled {
   readonly #done = new Set<string>()
 
-  violations({ revision, changes }: Step, after: World): Violation[] {
-    const say = (about: string): Violation => ({
+  violations({ revision, changes }: HistoryStep, after: ChaosKeyspace): ChaosViolation[] {
+    const say = (about: string): ChaosViolation => ({
       rule: 'cancelled-and-had',
       counts: 'other',
       revision,
       about,
     })
-    const violations: Violation[] = []
+    const violations: ChaosViolation[] = []
     for (const { key, value } of changes) {
       if (isKind('claim', key) && value !== undefined && this.#done.has(key.split(':')[1] ?? ''))
         violations.push(say(`${key} was taken`))

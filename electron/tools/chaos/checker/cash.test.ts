@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Attempt, Written } from '../history'
+import type { ChaosAttempt, HistoryWrite } from '../history'
 import { Cash } from './cash'
-import { applied, type World } from './world'
+import { applied, type ChaosKeyspace } from './world'
 
-const put = (key: string, value: object): Written => ({
+const put = (key: string, value: object): HistoryWrite => ({
   key,
   value: JSON.stringify(value),
   leaseId: undefined,
@@ -20,9 +20,9 @@ const closing = (expectedMinor: number, hash = 'a') => [
   put('closing:day:1', { shift, report: { sections: [{ expectedMinor }] }, hash }),
 ]
 
-function broken(revisions: Written[][], attempts: Attempt[] = []): string[] {
+function broken(revisions: HistoryWrite[][], attempts: ChaosAttempt[] = []): string[] {
   const cash = new Cash()
-  const [before, after]: [World, World] = [new Map(), new Map()]
+  const [before, after]: [ChaosKeyspace, ChaosKeyspace] = [new Map(), new Map()]
   const violations = [required, ...revisions].flatMap((changes, n) => {
     const step = { revision: n + 2, at: 0, changes }
     applied(after, step)
@@ -73,7 +73,7 @@ describe('a Z report', () => {
 
   it('is what every till that closed its shift was given', () => {
     const given = (stepId: string) =>
-      ({ subject: { does: 'close-shift', shift: '1' }, outcome: 'ok', stepId }) as Attempt
+      ({ subject: { does: 'close-shift', shift: '1' }, outcome: 'ok', stepId }) as ChaosAttempt
     expect(broken([closing(100_00)], [given('a'), given('a')])).toEqual([])
     expect(broken([closing(100_00)], [given('a'), given('b')])).toEqual(['other-z-report'])
   })

@@ -1,25 +1,25 @@
-import type { Attempt, Step } from '../history'
-import { isKind, type Violation, type World } from './world'
+import type { ChaosAttempt, HistoryStep } from '../history'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /*
  * Follows the cash through the history. What an order takes or gives back in a revision goes into the tray that is then
  * in its till, and a Z report expects exactly what went into its tray. Postings are not read: the audit does that.
  */
 
-type Value = Record<string, unknown> | undefined
+type CashRecordValue = Record<string, unknown> | undefined
 
-interface Money {
+interface ChaosPayment {
   method: string
   status?: string
   amountMinor: number
   roundingMinor?: number
 }
-type Mark = { number: number } | undefined
+type ShiftRef = { number: number } | undefined
 
 /** The cash that an order has brought in so far. */
-function cashIn(order: Value): number {
-  const { payments = [], refunds = [] } = (order ?? {}) as Partial<Record<'payments' | 'refunds', Money[]>>
-  const sum = (all: Money[]) =>
+function cashIn(order: CashRecordValue): number {
+  const { payments = [], refunds = [] } = (order ?? {}) as Partial<Record<'payments' | 'refunds', ChaosPayment[]>>
+  const sum = (all: ChaosPayment[]) =>
     all.reduce(
       (total, payment) => total + (payment.method === 'cash' ? payment.amountMinor + (payment.roundingMinor ?? 0) : 0),
       0,
@@ -28,9 +28,9 @@ function cashIn(order: Value): number {
   return sum(taken) - sum(refunds.filter(({ status }) => status !== 'due'))
 }
 
-const paymentsOf = (order: Value) => (order?.payments ?? []) as Money[]
+const paymentsOf = (order: CashRecordValue) => (order?.payments ?? []) as ChaosPayment[]
 
-const violation = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
+const violation = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
 
 export class Cash {
   /** What went into each shift's tray after its float, by the shift's number. */
@@ -38,10 +38,10 @@ export class Cash {
   /** The hash of each closed shift's Z report. */
   readonly #closed = new Map<number, string>()
   /** The tray that holds an order's cash while a card is still to pay, by the order's key. */
-  readonly #waitsIn = new Map<string, Mark>()
+  readonly #waitsIn = new Map<string, ShiftRef>()
 
   /** `before` and `after` are the store before and after this revision. */
-  violations({ revision, changes }: Step, before: World, after: World): Violation[] {
+  violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
     const written = (kind: string) => changes.map(({ key }) => key).filter(key => isKind(kind, key))
     const record = after.get(written('audit')[0] ?? '')?.value
     return [
@@ -52,7 +52,7 @@ export class Cash {
   }
 
   /** Every till that was told of a Z report was told of the one that is stored. */
-  toldViolations(attempts: readonly Attempt[]): Violation[] {
+  toldViolations(attempts: readonly ChaosAttempt[]): ChaosViolation[] {
     return attempts.flatMap(({ id, subject, outcome, stepId }) =>
       subject.does === 'close-shift' && outcome === 'ok' && stepId !== this.#closed.get(Number(subject.shift))
         ? violation(
@@ -63,15 +63,15 @@ export class Cash {
     )
   }
 
-  #sold(key: string, record: Value, before: World, after: World): Violation[] {
+  #sold(key: string, record: CashRecordValue, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
     const order = after.get(key)?.value
     const cashMinor = cashIn(order) - cashIn(before.get(key)?.value)
-    const inTill = before.get(`ledger:${record?.terminalId}`)?.value.shift as Mark
+    const inTill = before.get(`ledger:${record?.terminalId}`)?.value.shift as ShiftRef
     const tray = this.#trayOf(key, inTill, before.get(key)?.value, order)
     if (cashMinor === 0) return []
     // A correction moves no cash. It joins its payment's shift, or none if that is closed.
     if (record?.action === 'payment-corrected') {
-      const { shift } = (order?.steps as { shift: Mark }[] | undefined)?.at(-1) ?? {}
+      const { shift } = (order?.steps as { shift: ShiftRef }[] | undefined)?.at(-1) ?? {}
       return this.#add(shift, cashMinor, key)
     }
     if (!tray && after.get('config:drawers')?.value.isRequired)
@@ -80,7 +80,7 @@ export class Cash {
   }
 
   /** Cash that waits beside a card stays in its tray, until that is closed or the guest pays anew. */
-  #trayOf(key: string, inTill: Mark, before: Value, after: Value): Mark {
+  #trayOf(key: string, inTill: ShiftRef, before: CashRecordValue, after: CashRecordValue): ShiftRef {
     const first = this.#waitsIn.get(key)
     const paysAnew = paymentsOf(after).length !== paymentsOf(before).length
     const tray = first && !paysAnew && !this.#closed.has(first.number) ? first : inTill
@@ -89,16 +89,16 @@ export class Cash {
     return tray
   }
 
-  #moved(key: string, before: World, after: World): Violation[] {
+  #moved(key: string, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
     if (before.has(key)) return [violation('movement-rewritten', key)]
     const { from, to, amountMinor } = after.get(key)?.value ?? {}
     return [
-      ...this.#add(from as Mark, -Number(amountMinor), key),
-      ...this.#add(to as Mark, Number(amountMinor), key),
+      ...this.#add(from as ShiftRef, -Number(amountMinor), key),
+      ...this.#add(to as ShiftRef, Number(amountMinor), key),
     ]
   }
 
-  #add(shift: Mark, cashMinor: number, key: string): Violation[] {
+  #add(shift: ShiftRef, cashMinor: number, key: string): ChaosViolation[] {
     if (!shift) return []
     const { number } = shift
     this.#inTray.set(number, (this.#inTray.get(number) ?? 0) + cashMinor)
@@ -107,7 +107,7 @@ export class Cash {
       : []
   }
 
-  #closing(key: string, value: Value): Violation[] {
+  #closing(key: string, value: CashRecordValue): ChaosViolation[] {
     if (!value) return [violation('z-report-gone', key)]
     const { shift, report, hash } = value as {
       shift: { number: number; float: Record<string, number> }

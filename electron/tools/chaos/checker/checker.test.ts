@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Attempt, History, Outcome, Step, Subject, Written } from '../history'
+import type { ChaosAttempt, ChaosHistory, AttemptOutcome, HistoryStep, Subject, HistoryWrite } from '../history'
 import { check } from '.'
 import { livePlaces } from './orders'
 
@@ -13,12 +13,12 @@ const line = (slot: number, priceMinor = 1_000) => ({
   priceMinor,
 })
 const claimKey = (slot: number) => `claim:gala:hall:${String(slot).padStart(6, '0')}`
-const put = (key: string, value: object, leaseId?: string): Written => ({
+const put = (key: string, value: object, leaseId?: string): HistoryWrite => ({
   key,
   value: JSON.stringify(value),
   leaseId,
 })
-const gone = (key: string): Written => ({ key, value: undefined, leaseId: undefined })
+const gone = (key: string): HistoryWrite => ({ key, value: undefined, leaseId: undefined })
 
 const ticketType = (priceMinor = 1_000) =>
   put('ticket:gala:hall', { state: 'on-sale', prices: [{ priceType: 'adult', priceMinor }] })
@@ -38,16 +38,16 @@ const order = (orderId: string, slots: number[], more: object = {}) =>
 const sold = (slot: number, orderId: string) => put(claimKey(slot), { state: 'sale', orderId })
 
 /** Revisions from 2 on, a tenth of a second apart. */
-const steps = (...revisions: Written[][]): Step[] =>
+const steps = (...revisions: HistoryWrite[][]): HistoryStep[] =>
   revisions.map((changes, n) => ({ revision: n + 2, at: 1_000 + 100 * n, changes }))
 
 let attempts = 0
 const attempt = (
   subject: Subject,
-  outcome: Outcome,
+  outcome: AttemptOutcome,
   [startedAt, endedAt]: [number, number?] = [0, 10_000],
   stepId?: string,
-): Attempt => ({
+): ChaosAttempt => ({
   id: String(++attempts),
   terminalId: 'T01',
   operation: subject.does,
@@ -61,7 +61,7 @@ const attempt = (
 const makes = (orderId: string): Subject => ({ does: 'make-order', orderId })
 
 /** Returns the rules that a history breaks. The store's final state is derived from the revisions. */
-function broken(seen: Step[], tried: Attempt[] = [], more: Partial<History> = {}): string[] {
+function broken(seen: HistoryStep[], tried: ChaosAttempt[] = [], more: Partial<ChaosHistory> = {}): string[] {
   const finallyIs = new Map<string, string>()
   for (const { key, value } of seen.flatMap(({ changes }) => changes))
     if (value === undefined) finallyIs.delete(key)

@@ -1,24 +1,24 @@
-import type { Step } from '../history'
+import type { HistoryStep } from '../history'
 import { livePlaces } from './orders'
-import { isKind, type Violation, type World } from './world'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /*
  * Checks that a voucher or gift card changes in the same revision as the orders that sell, spend or refund it, and by the
  * same amount.
  */
 
-type Value = Record<string, unknown> | undefined
-type Sums = Map<string, number>
+type CodeRecordValue = Record<string, unknown> | undefined
+type CodeBalances = Map<string, number>
 
-const listOf = (value: Value, name: string) =>
+const listOf = (value: CodeRecordValue, name: string) =>
   Array.isArray(value?.[name]) ? (value[name] as Record<string, unknown>[]) : []
 
-function add(sums: Sums, key: string, by: number): void {
+function add(sums: CodeBalances, key: string, by: number): void {
   sums.set(key, (sums.get(key) ?? 0) + by)
 }
 
 /** Adds an order's use of each code to `sums`, times `sign`: one use of a voucher, or an amount of a gift card. */
-function addTaken(sums: Sums, value: Value, sign: 1 | -1): void {
+function addTaken(sums: CodeBalances, value: CodeRecordValue, sign: 1 | -1): void {
   if (livePlaces(value).length > 0)
     for (const { code } of listOf(value, 'discounts')) if (code) add(sums, `voucher:${code}`, sign)
   for (const { method, status, reference, amountMinor } of listOf(value, 'payments'))
@@ -32,13 +32,13 @@ function addTaken(sums: Sums, value: Value, sign: 1 | -1): void {
 }
 
 /** `before` and `after` are the store before and after this revision. */
-export function codeViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
-  const taken: Sums = new Map()
+export function codeViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+  const taken: CodeBalances = new Map()
   for (const { key } of changes.filter(each => isKind('order', each.key))) {
     addTaken(taken, before.get(key)?.value, -1)
     addTaken(taken, after.get(key)?.value, 1)
   }
-  const moved: Sums = new Map()
+  const moved: CodeBalances = new Map()
   for (const { key } of changes) {
     const [was, is] = [before.get(key)?.value, after.get(key)?.value]
     if (isKind('voucher', key) && was) add(moved, key, Number(is?.uses ?? 0) - Number(was.uses))

@@ -1,5 +1,5 @@
-import type { Step } from '../history'
-import { isKind, type World } from './world'
+import type { HistoryStep } from '../history'
+import { isKind, type ChaosKeyspace } from './world'
 
 /** When a write took effect, as the observer saw it. */
 export interface Effect {
@@ -8,7 +8,7 @@ export interface Effect {
 }
 
 /** The creation of a basket. */
-export interface Opening extends Effect {
+export interface BasketOpening extends Effect {
   /** Its lease carried another basket at the time, so the lease could not be revoked. */
   leaseIsShared: boolean
 }
@@ -25,7 +25,7 @@ export interface Effects {
   keyed: Map<string, Effect[]>
   /** Each time a user was created, by username. */
   people: Map<string, Effect[]>
-  opened: Map<string, Opening[]>
+  opened: Map<string, BasketOpening[]>
   closed: Map<string, Effect[]>
   /** Each time a basket took on the mark of a step, by basket and mark. */
   stepped: Map<string, Effect[]>
@@ -56,7 +56,7 @@ export function operationsOf(value: Record<string, unknown> | undefined): string
 }
 
 /** Writes down what a revision did. */
-export function noteEffects(effects: Effects, step: Step, before: World, after: World): void {
+export function noteEffects(effects: Effects, step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): void {
   const { revision, at } = step
   const noteAs = <E extends Effect>(map: Map<string, E[]>, id: string, effect: E) => {
     const list = map.get(id)
@@ -92,7 +92,7 @@ export function noteEffects(effects: Effects, step: Step, before: World, after: 
   }
 }
 
-function hangsOnSharedLease(key: string, world: World): boolean {
+function hangsOnSharedLease(key: string, world: ChaosKeyspace): boolean {
   const leaseId = world.get(key)?.leaseId
   return [...world].some(
     ([other, stored]) => isKind('basket', other) && other !== key && stored.leaseId === leaseId,

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest'
-import type { Step, Written } from '../history'
+import type { HistoryStep, HistoryWrite } from '../history'
 import { Cancelled } from './cancelled'
 import { codeViolations } from './codes'
 import { Ends } from './ends'
 import { planViolations } from './plans'
-import { applied, type Violation, type World } from './world'
+import { applied, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /* Tests the checks of expiry, vouchers, gift cards and moves to another plan on small made-up histories. */
 
-const put = (key: string, value: object): Written => ({
+const put = (key: string, value: object): HistoryWrite => ({
   key,
   value: JSON.stringify(value),
   leaseId: undefined,
 })
-const gone = (key: string): Written => ({ key, value: undefined, leaseId: undefined })
+const gone = (key: string): HistoryWrite => ({ key, value: undefined, leaseId: undefined })
 const instant = (seconds: number) => new Date(1_800_000_000_000 + seconds * 1_000).toISOString()
 
 /** The rules that are broken on the way from revision to revision. */
 function broken(
-  rule: (step: Step, before: World, after: World) => Violation[],
-  ...revisions: Written[][]
+  rule: (step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace) => ChaosViolation[],
+  ...revisions: HistoryWrite[][]
 ): string[] {
-  const before: World = new Map()
-  const after: World = new Map()
+  const before: ChaosKeyspace = new Map()
+  const after: ChaosKeyspace = new Map()
   return revisions.flatMap((changes, n) => {
     const step = { revision: n + 2, at: 0, changes }
     applied(after, step)
@@ -40,7 +40,7 @@ describe('what is let go by time', () => {
     put('order:o1', { status: 'released' }),
     put('audit:T01:1', { terminalId: 'T01', action: 'reservation-expired', at: instant(seconds) }),
   ]
-  const judged = (...revisions: Written[][]) => {
+  const judged = (...revisions: HistoryWrite[][]) => {
     const ends = new Ends()
     return broken((step, _, after) => ends.violations(step, after), ...revisions)
   }
@@ -135,7 +135,7 @@ describe('vouchers and gift cards', () => {
 describe('a cancelled event', () => {
   const claim = put('claim:gala:hall:000001', { state: 'sale', orderId: 'o1' })
   const event = (done: boolean) => put('event:gala', { status: 'cancelled', cancellation: { done } })
-  const judged = (...revisions: Written[][]) => {
+  const judged = (...revisions: HistoryWrite[][]) => {
     const cancelled = new Cancelled()
     return broken((step, _, after) => cancelled.violations(step, after), ...revisions)
   }
@@ -163,7 +163,7 @@ describe('a move to another plan', () => {
   const on = (sectionId: string) => put('area:e:a', { kind: 'seated', venueId: 'v', sectionId })
   const venue = [section('old', 0, 1), section('new', 1), on('old'), order([0]), sold(0)]
   const moved = (done: boolean) => [on('new'), put('event:e', { eventId: 'e', move: { done } })]
-  const judged = (...revisions: Written[][]) => broken(planViolations, venue, ...revisions)
+  const judged = (...revisions: HistoryWrite[][]) => broken(planViolations, venue, ...revisions)
 
   it('may leave a guest on a vanished seat only until it is done', () => {
     const seated = [order([1], { moves: [{}] }), sold(1), gone('claim:e:a:000000')]

@@ -1,11 +1,11 @@
-import type { Step } from '../history'
-import { isKind, type Stored, type Violation, type World } from './world'
+import type { HistoryStep } from '../history'
+import { isKind, type ChaosRecord, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /** The audit trail's actions for expiry. */
 const byTime = new Set(['reservation-expired', 'block-ran-out'])
 
 /** When a reservation or a timed block ends, in epoch milliseconds. */
-function endOf({ value }: Stored): number | undefined {
+function endOf({ value }: ChaosRecord): number | undefined {
   const { status, reservedUntil, state, releaseAt } = value
   if (status === 'reserved' && reservedUntil !== undefined) return Date.parse(String(reservedUntil))
   return state === 'block' && releaseAt !== undefined ? Date.parse(String(releaseAt)) : undefined
@@ -20,8 +20,8 @@ export class Ends {
   readonly #ends = new Map<string, { at: number; over: boolean }>()
   readonly #clocks = new Map<string, number>()
 
-  violations({ revision, changes }: Step, after: World): Violation[] {
-    const violations: Violation[] = []
+  violations({ revision, changes }: HistoryStep, after: ChaosKeyspace): ChaosViolation[] {
+    const violations: ChaosViolation[] = []
     const record = changes
       .filter(({ key }) => isKind('audit', key))
       .map(({ key }) => after.get(key)?.value)

@@ -1,23 +1,23 @@
-import type { Attempt, Step } from '../history'
-import { isKind, type Violation, type World } from './world'
+import type { ChaosAttempt, HistoryStep } from '../history'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
-interface Passage {
+interface ChaosPassage {
   scanId: string
   isAlone?: boolean
   despite?: string
 }
 
-const passagesAt = (world: World, key: string) =>
-  (isKind('entry', key) ? (world.get(key)?.value.passages ?? []) : []) as Passage[]
-const notIn = (others: Passage[]) => (one: Passage) => others.every(({ scanId }) => scanId !== one.scanId)
+const passagesAt = (world: ChaosKeyspace, key: string) =>
+  (isKind('entry', key) ? (world.get(key)?.value.passages ?? []) : []) as ChaosPassage[]
+const notIn = (others: ChaosPassage[]) => (one: ChaosPassage) => others.every(({ scanId }) => scanId !== one.scanId)
 
 /** An entry only grows. Nobody leaves in a campaign, so a second passage needs an usher's word, or a door that was alone. */
-export function entryViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
+export function entryViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
   return changes.flatMap(({ key }) => {
     const [was, is] = [passagesAt(before, key), passagesAt(after, key)]
     const say =
-      (rule: string, counts: Violation['counts']) =>
-      ({ scanId }: Passage): Violation => ({ rule, counts, revision, about: `${key}: ${scanId}` })
+      (rule: string, counts: ChaosViolation['counts']) =>
+      ({ scanId }: ChaosPassage): ChaosViolation => ({ rule, counts, revision, about: `${key}: ${scanId}` })
     const seconds = was.length > 0 ? is.filter(notIn(was)) : []
     return [
       ...was.filter(notIn(is)).map(say('passage-forgotten', 'lost')),
@@ -27,9 +27,9 @@ export function entryViolations({ revision, changes }: Step, before: World, afte
 }
 
 /** At the end, whoever was let in is recorded once, and whoever was turned away is not. */
-export function admissionViolations(attempts: readonly Attempt[], world: World): Violation[] {
+export function admissionViolations(attempts: readonly ChaosAttempt[], world: ChaosKeyspace): ChaosViolation[] {
   const recorded = [...world.keys()].flatMap(key => passagesAt(world, key))
-  return attempts.flatMap(({ id, subject, outcome, stepId: result }): Violation[] => {
+  return attempts.flatMap(({ id, subject, outcome, stepId: result }): ChaosViolation[] => {
     if (subject.does !== 'admit') return []
     const times = recorded.filter(({ scanId }) => scanId === subject.scanId).length
     const about = `scan ${subject.scanId} by ${id}: ${result ?? outcome}, recorded ${times} times`

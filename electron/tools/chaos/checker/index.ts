@@ -1,4 +1,4 @@
-import type { History, Picture } from '../history'
+import type { ChaosHistory, ReplicaSnapshot } from '../history'
 import { Cancelled } from './cancelled'
 import { Cash } from './cash'
 import { codeViolations } from './codes'
@@ -14,24 +14,24 @@ import { priceViolations } from './prices'
 import { slotViolations } from './slots'
 import { trailOf } from './trail'
 import { WaitingLine } from './waiting'
-import { applied, isKind, type Violation, type World } from './world'
+import { applied, isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
-export type { Violation } from './world'
+export type { ChaosViolation } from './world'
 
 /** How many violations get a trail. Later violations mostly have the same cause as the first few. */
 const toldWithTrail = 20
 
 /** What a history shows. */
-export interface Verdict {
+export interface ChaosVerdict {
   /** How many orders were created. */
   orders: number
   /** Attempts whose outcome nobody was told. */
   ambiguous: number
-  violations: Violation[]
+  violations: ChaosViolation[]
 }
 
 /** Checks a whole history against the design's promises. Nothing is read but the history. */
-export function check(history: History): Verdict {
+export function check(history: ChaosHistory): ChaosVerdict {
   const { attempts, steps } = history
   const effects = noEffects()
   const places = new Places()
@@ -39,9 +39,9 @@ export function check(history: History): Verdict {
   const waiting = new WaitingLine()
   const cancelled = new Cancelled()
   const cash = new Cash()
-  const violations: Violation[] = []
-  const before: World = new Map()
-  const after: World = new Map()
+  const violations: ChaosViolation[] = []
+  const before: ChaosKeyspace = new Map()
+  const after: ChaosKeyspace = new Map()
   for (const step of steps) {
     applied(after, step)
     violations.push(
@@ -85,7 +85,7 @@ export function check(history: History): Verdict {
  * Every observed revision was confirmed, so the store must not forget it. A forgotten sale counts as lost if it was
  * acknowledged to a till.
  */
-function forgottenViolations({ forgotten }: History): Violation[] {
+function forgottenViolations({ forgotten }: ChaosHistory): ChaosViolation[] {
   return forgotten
     .filter(({ changes }) => changes.length > 0)
     .map(({ revision, changes }) => ({
@@ -97,8 +97,8 @@ function forgottenViolations({ forgotten }: History): Violation[] {
 }
 
 /** At the end the observer, the store and every terminal's picture must agree. */
-function endViolations(history: History, world: World): Violation[] {
-  const other = (rule: string, about: string): Violation => ({ rule, counts: 'other', about })
+function endViolations(history: ChaosHistory, world: ChaosKeyspace): ChaosViolation[] {
+  const other = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
   const seen = new Map<string, string>()
   for (const { changes } of history.steps)
     for (const { key, value } of changes)
@@ -115,9 +115,9 @@ function endViolations(history: History, world: World): Violation[] {
   ]
 }
 
-function pictureViolations(picture: Picture, world: World, revision: number): Violation[] {
+function pictureViolations(picture: ReplicaSnapshot, world: ChaosKeyspace, revision: number): ChaosViolation[] {
   const { terminalId } = picture
-  const say = (about: string): Violation => ({
+  const say = (about: string): ChaosViolation => ({
     rule: 'replica-differs',
     counts: 'other',
     about: `${terminalId}: ${about}`,

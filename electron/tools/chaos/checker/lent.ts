@@ -1,9 +1,9 @@
-import type { Step } from '../history'
-import { isKind, type Violation, type World } from './world'
+import type { HistoryStep } from '../history'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /** Checks that a place which is taken from a block keeps that block, and that nobody gets it on its way back. */
-export function lentViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
-  return changes.flatMap(({ key }): Violation[] => {
+export function lentViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+  return changes.flatMap(({ key }): ChaosViolation[] => {
     if (!isKind('claim', key)) return []
     const [had, has] = [before.get(key)?.value, after.get(key)?.value]
     const lent = key.replace('claim', 'lent')

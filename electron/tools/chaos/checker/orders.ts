@@ -1,6 +1,6 @@
-import type { Step } from '../history'
+import type { HistoryStep } from '../history'
 import { operationsOf } from './effects'
-import { claimOf, isKind, linesOf, type PlaceRef, type Violation, type World } from './world'
+import { claimOf, isKind, linesOf, type PlaceRef, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /** The statuses in which an order has places. */
 const withPlaces = new Set(['sold', 'reserved', 'paying'])
@@ -34,9 +34,9 @@ export function livePlaces(value: Record<string, unknown> | undefined): string[]
 export class Places {
   readonly #orders = new Map<string, string>()
 
-  violations({ revision, changes }: Step, before: World, after: World): Violation[] {
+  violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
     const orders = changes.filter(({ key }) => isKind('order', key)).map(({ key }) => key)
-    const violations: Violation[] = []
+    const violations: ChaosViolation[] = []
     for (const key of orders)
       for (const claim of livePlaces(before.get(key)?.value))
         if (this.#orders.get(claim) === key) this.#orders.delete(claim)

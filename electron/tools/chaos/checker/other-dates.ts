@@ -1,13 +1,13 @@
-import type { Attempt, Step } from '../history'
-import { isKind, type Violation, type World } from './world'
+import type { ChaosAttempt, HistoryStep } from '../history'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /** A postponement begins at the start that its event had, and changes no place and no order. */
 export function postponementViolations(
-  { revision, changes }: Step,
-  before: World,
-  after: World,
-): Violation[] {
-  return changes.flatMap(({ key }): Violation[] => {
+  { revision, changes }: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
+  return changes.flatMap(({ key }): ChaosViolation[] => {
     const [was, is] = [before.get(key)?.value, after.get(key)?.value]
     if (!isKind('event', key) || !was || !is || was.start === is.start) return []
     const { from } = (is.postponement ?? {}) as { from?: string }
@@ -20,13 +20,13 @@ export function postponementViolations(
 }
 
 /** At the end, at most one order replaces the tickets that a step took, and it is the one that every guest was given. */
-export function rebookingViolations(attempts: readonly Attempt[], world: World): Violation[] {
+export function rebookingViolations(attempts: readonly ChaosAttempt[], world: ChaosKeyspace): ChaosViolation[] {
   const made = new Map<string, string[]>()
   for (const { value } of world.values())
     for (const { lostIn, orderId } of (value.rebooked ?? []) as { lostIn: string; orderId: string }[])
       if ((world.get(`order:${orderId}`)?.value.status ?? 'abandoned') !== 'abandoned')
         made.set(lostIn, [...(made.get(lostIn) ?? []), `order:${orderId}`])
-  const violations: Violation[] = []
+  const violations: ChaosViolation[] = []
   for (const keys of made.values())
     if (keys.length > 1)
       violations.push({ rule: 'two-other-dates', counts: 'duplicated', about: keys.join(', ') })

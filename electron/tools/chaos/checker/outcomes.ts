@@ -1,6 +1,6 @@
-import type { Attempt } from '../history'
+import type { ChaosAttempt } from '../history'
 import { changeOf, type Effect, type Effects, stepOf } from './effects'
-import type { Violation } from './world'
+import type { ChaosViolation } from './world'
 
 /*
  * Compares reported outcomes with the store: an acknowledged success took effect once, a definite failure never,
@@ -8,15 +8,15 @@ import type { Violation } from './world'
  */
 
 /** The attempts at one operation, and each time it took effect. */
-interface Matter {
+interface AttemptGroup {
   id: string
-  attempts: Attempt[]
+  attempts: ChaosAttempt[]
   effects: readonly Effect[]
 }
 
 /** An acknowledged success, with the revision at which it took effect. */
 export interface Acknowledged {
-  attempt: Attempt
+  attempt: ChaosAttempt
   /** When it was first attempted. */
   startedAt: number
   endedAt: number
@@ -24,10 +24,10 @@ export interface Acknowledged {
 }
 
 export function judgeOutcomes(
-  attempts: readonly Attempt[],
+  attempts: readonly ChaosAttempt[],
   effects: Effects,
-): { violations: Violation[]; acknowledged: Acknowledged[] } {
-  const violations: Violation[] = attempts
+): { violations: ChaosViolation[]; acknowledged: Acknowledged[] } {
+  const violations: ChaosViolation[] = attempts
     .filter(({ outcome }) => outcome === 'broken')
     .map(({ operation, id, subject, code }) => ({
       rule: 'threw',
@@ -66,15 +66,15 @@ function isEarlierMark(
   return attempt.operation === 'drop' && all.some(isBefore)
 }
 
-const isOk = ({ outcome }: Attempt) => outcome === 'ok'
+const isOk = ({ outcome }: ChaosAttempt) => outcome === 'ok'
 
 /** A recovered operation began before the restart. Any terminal may have completed it at any time since. */
-const askedAt = ({ operation, startedAt }: Attempt) =>
+const askedAt = ({ operation, startedAt }: ChaosAttempt) =>
   operation === 'recover' ? Number.NEGATIVE_INFINITY : startedAt
 
-function mattersOf(attempts: readonly Attempt[], effects: Effects): Matter[] {
-  const matters = new Map<string, Matter>()
-  const add = (id: string, attempt: Attempt, done: readonly Effect[] | undefined) => {
+function mattersOf(attempts: readonly ChaosAttempt[], effects: Effects): AttemptGroup[] {
+  const matters = new Map<string, AttemptGroup>()
+  const add = (id: string, attempt: ChaosAttempt, done: readonly Effect[] | undefined) => {
     const matter = matters.get(id) ?? { id, attempts: [], effects: done ?? [] }
     matter.attempts.push(attempt)
     matters.set(id, matter)
@@ -127,10 +127,10 @@ function closedBy(effects: Effects, basketId: string): readonly Effect[] {
  * terminal revokes the lease first. The exception is a lease with other customers' baskets, which stays until they end.
  */
 function reopened(
-  attempts: readonly Attempt[],
+  attempts: readonly ChaosAttempt[],
   { opened }: Effects,
   acknowledged: readonly Acknowledged[],
-): Violation[] {
+): ChaosViolation[] {
   /** The observer may lag. A revision is surely after `time` if it follows an operation that began after `time`. */
   const isAfter = (revision: number, time: number) =>
     acknowledged.some(other => other.startedAt > time && other.revision < revision)
@@ -148,7 +148,7 @@ function reopened(
   })
 }
 
-function violationOf({ id, attempts, effects }: Matter): Violation | undefined {
+function violationOf({ id, attempts, effects }: AttemptGroup): ChaosViolation | undefined {
   const told = attempts
     .map(({ id: by, operation, outcome, code }) => `${operation} by ${by}: ${code ?? outcome}`)
     .join(', ')
@@ -166,26 +166,26 @@ function violationOf({ id, attempts, effects }: Matter): Violation | undefined {
 }
 
 /** The last attempt with a definite outcome; undefined if an attempt of unknown outcome overlaps or follows it. */
-function lastWord(attempts: readonly Attempt[]): Attempt | undefined {
+function lastWord(attempts: readonly ChaosAttempt[]): ChaosAttempt | undefined {
   const definite = attempts.filter(({ outcome }) => outcome === 'ok' || outcome === 'refused')
-  const last = definite.reduce<Attempt | undefined>(
+  const last = definite.reduce<ChaosAttempt | undefined>(
     (latest, each) => ((each.endedAt ?? 0) >= (latest?.endedAt ?? 0) ? each : latest),
     undefined,
   )
-  const later = ({ outcome, startedAt, endedAt }: Attempt) =>
+  const later = ({ outcome, startedAt, endedAt }: ChaosAttempt) =>
     outcome === 'unknown' && (endedAt === undefined ? startedAt : endedAt) > (last?.startedAt ?? 0)
   return attempts.some(later) ? undefined : last
 }
 
-const nameOf = (subject: Attempt['subject']) => Object.values(subject).join(' ')
+const nameOf = (subject: ChaosAttempt['subject']) => Object.values(subject).join(' ')
 const doneAt = ({ attempt: { operation, id, subject }, revision }: Acknowledged) =>
   `${operation} ${id} (${nameOf(subject)}) at ${revision}`
 
 /** Checks real-time order: an operation that ended before another began has the lower revision. */
-export function orderViolations(acknowledged: readonly Acknowledged[]): Violation[] {
+export function orderViolations(acknowledged: readonly Acknowledged[]): ChaosViolation[] {
   const byEnd = [...acknowledged].sort((a, b) => a.endedAt - b.endedAt)
   const byStart = [...acknowledged].sort((a, b) => a.startedAt - b.startedAt)
-  const violations: Violation[] = []
+  const violations: ChaosViolation[] = []
   let ended = 0
   let newest: Acknowledged | undefined
   for (const each of byStart) {

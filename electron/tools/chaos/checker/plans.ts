@@ -1,6 +1,6 @@
-import type { Step } from '../history'
+import type { HistoryStep } from '../history'
 import { livePlaces } from './orders'
-import { isKind, isMovedIn, type Violation, type World } from './world'
+import { isKind, isMovedIn, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /*
  * Checks moves to another plan: a move leaves each order with as many places as it had, nobody takes a seat that the
@@ -8,9 +8,9 @@ import { isKind, isMovedIn, type Violation, type World } from './world'
  */
 
 /** `before` and `after` are the store before and after this revision. */
-export function planViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
-  const violations: Violation[] = []
-  const say = (rule: string, counts: Violation['counts'], about: string) =>
+export function planViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+  const violations: ChaosViolation[] = []
+  const say = (rule: string, counts: ChaosViolation['counts'], about: string) =>
     void violations.push({ rule, counts, revision, about })
   for (const { key } of changes) {
     const [was, is] = [before.get(key)?.value, after.get(key)?.value]
@@ -31,7 +31,7 @@ export function planViolations({ revision, changes }: Step, before: World, after
 const isDone = (event: Record<string, unknown> | undefined) =>
   (event?.move as { done?: boolean })?.done === true
 
-function isOnPlan(claimKey: string, world: World): boolean {
+function isOnPlan(claimKey: string, world: ChaosKeyspace): boolean {
   const [, eventId, areaId, slot] = claimKey.split(':')
   const area = world.get(`area:${eventId}:${areaId}`)?.value
   if (area?.kind !== 'seated') return true

@@ -1,15 +1,15 @@
-import type { Step } from '../history'
-import { claimOf, isKind, isMovedIn, type Line, linesOf, type Violation, type World } from './world'
+import type { HistoryStep } from '../history'
+import { claimOf, isKind, isMovedIn, type ChaosTicketLine, linesOf, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /** What a ticket type and a package have in common. Only a package's prices name a zone. */
-interface PriceList {
+interface ChaosPriceList {
   state?: string
   isOnSale?: boolean
   prices?: { zone?: string; priceType: string; priceMinor: number }[]
 }
 
 /** Checks that a newly claimed place is on sale at that revision, at that revision's price. */
-export function priceViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
+export function priceViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
   const taken = new Set(
     changes.filter(({ key }) => isKind('claim', key) && !before.has(key)).map(({ key }) => key),
   )
@@ -32,19 +32,19 @@ export function priceViolations({ revision, changes }: Step, before: World, afte
 }
 
 /** What a ticket costs alone. A date of a season ticket records that beside its share. */
-const singleMinor = ({ season, priceMinor }: Line) => season?.singleMinor ?? priceMinor
+const singleMinor = ({ season, priceMinor }: ChaosTicketLine) => season?.singleMinor ?? priceMinor
 
-function hasListedPrice(line: Line, world: World): boolean {
-  const type: PriceList | undefined = world.get(`ticket:${line.eventId}:${line.ticketType}`)?.value
+function hasListedPrice(line: ChaosTicketLine, world: ChaosKeyspace): boolean {
+  const type: ChaosPriceList | undefined = world.get(`ticket:${line.eventId}:${line.ticketType}`)?.value
   const price = type?.prices?.find(({ priceType }) => priceType === line.priceType)
   return type?.state === 'on-sale' && price?.priceMinor === singleMinor(line)
 }
 
 /** The dates of a season ticket add up to the package's price, and share it in proportion to their single prices. */
-function hasItsShare(line: Line, lines: readonly Line[], world: World): boolean {
+function hasItsShare(line: ChaosTicketLine, lines: readonly ChaosTicketLine[], world: ChaosKeyspace): boolean {
   const { season } = line
   if (!season) return true
-  const listed: PriceList | undefined = world.get(`package:${season.packageId}`)?.value
+  const listed: ChaosPriceList | undefined = world.get(`package:${season.packageId}`)?.value
   const price = listed?.prices?.find(
     ({ zone, priceType }) => zone === season.zone && priceType === season.priceType,
   )

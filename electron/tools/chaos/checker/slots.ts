@@ -1,5 +1,5 @@
-import type { Step } from '../history'
-import { claimOf, isKind, linesOf, type Stored, type Violation, type World } from './world'
+import type { HistoryStep } from '../history'
+import { claimOf, isKind, linesOf, type ChaosRecord, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /*
  * Checks every claim's transitions: free → held → sold → free, each made by its owner. A slot may change owner only in
@@ -17,11 +17,11 @@ const steps: Record<string, readonly string[]> = {
   kept: ['free', 'reservation', 'sale'],
 }
 
-const stateOf = (claim: Stored | undefined) =>
+const stateOf = (claim: ChaosRecord | undefined) =>
   claim?.value.keptInsteadOf ? 'kept' : String(claim?.value.state ?? 'free')
 
 /** The key of the claim's basket or order. A block owns itself, unless its event keeps it for a guest. */
-function ownerOf(key: string, claim: Stored | undefined): string | undefined {
+function ownerOf(key: string, claim: ChaosRecord | undefined): string | undefined {
   if (!claim) return undefined
   const { state, terminalId, basketId, orderId } = claim.value
   if (state === 'hold') return `basket:${terminalId}:${basketId}`
@@ -30,11 +30,11 @@ function ownerOf(key: string, claim: Stored | undefined): string | undefined {
 }
 
 /** `before` and `after` are the store before and after this revision. */
-export function slotViolations(step: Step, before: World, after: World): Violation[] {
+export function slotViolations(step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
   const { revision } = step
-  const violations: Violation[] = []
+  const violations: ChaosViolation[] = []
   const written = new Set(step.changes.map(({ key }) => key))
-  const say = (rule: string, counts: Violation['counts'], about: string) =>
+  const say = (rule: string, counts: ChaosViolation['counts'], about: string) =>
     void violations.push({ rule, counts, revision, about })
 
   for (const { key } of step.changes) {
@@ -76,10 +76,10 @@ export function slotViolations(step: Step, before: World, after: World): Violati
 }
 
 /** Checks that a basket and its claims share one lease, and that a place removed from it leaves no hold behind. */
-function basketViolations(revision: number, key: string, before: World, after: World): Violation[] {
+function basketViolations(revision: number, key: string, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
   const basket = after.get(key)
   const lines = basket ? linesOf(basket.value) : []
-  const violations: Violation[] = []
+  const violations: ChaosViolation[] = []
   for (const line of lines) {
     const claim = after.get(claimOf(line))
     if (!claim || ownerOf(claimOf(line), claim) !== key)

@@ -1,4 +1,4 @@
-import type { Attempt, History, Subject, Written } from '../history'
+import type { ChaosAttempt, ChaosHistory, Subject, HistoryWrite } from '../history'
 import { isKind, linesOf, parsed } from './world'
 
 /** The most lines printed for one violation. */
@@ -13,7 +13,7 @@ const namedKey =
  * Lists the writes and attempts that involve the keys and ids in `about`, in the order observed: the starting point for
  * debugging. Times are in milliseconds of the campaign.
  */
-export function trailOf(about: string, { steps, attempts }: Pick<History, 'steps' | 'attempts'>): string[] {
+export function trailOf(about: string, { steps, attempts }: Pick<ChaosHistory, 'steps' | 'attempts'>): string[] {
   const ids = new Set(about.match(drawnId))
   const keys = new Set(about.match(namedKey))
   const attempted = new Set(about.match(attemptId))
@@ -41,14 +41,14 @@ function idsOf(subject: Subject): string[] {
   return Object.entries(subject).flatMap(([name, value]) => (name === 'does' ? [] : value))
 }
 
-function beginningAndEnd({ id, operation, startedAt, endedAt, outcome, code }: Attempt) {
+function beginningAndEnd({ id, operation, startedAt, endedAt, outcome, code }: ChaosAttempt) {
   const begins = { at: startedAt, says: `${id} begins “${operation}”` }
   if (endedAt === undefined) return [{ ...begins, says: `${begins.says}, and is killed in it` }]
   return [begins, { at: endedAt, says: `${id} is told ${code?.split('\n')[0] ?? outcome} on “${operation}”` }]
 }
 
 /** A key as a revision left it, in few words. */
-function stands({ key, value, leaseId }: Written): string {
+function stands({ key, value, leaseId }: HistoryWrite): string {
   if (value === undefined) return `${key} is gone`
   const { state, status, terminalId, basketId, orderId, operations, stepId, ...rest } = parsed(value) ?? {}
   const owner = isKind('claim', key) ? (orderId ?? (basketId && `${terminalId}:${basketId}`)) : undefined

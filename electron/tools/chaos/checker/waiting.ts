@@ -1,5 +1,5 @@
-import type { Step } from '../history'
-import { claimOf, isKind, type Violation, type World } from './world'
+import type { HistoryStep } from '../history'
+import { claimOf, isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /**
  * Checks that each wish gets one offer, in its turn, and that others leave enough places for those who wait. In a
@@ -9,8 +9,8 @@ export class WaitingLine {
   /** The keys of the wishes without an offer, in the order in which they were written. */
   readonly #line = new Set<string>()
 
-  violations({ revision, changes }: Step, before: World, after: World): Violation[] {
-    const violations: Violation[] = []
+  violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+    const violations: ChaosViolation[] = []
     const [first = ''] = this.#line
     const entries = changes.filter(({ key }) => isKind('wish', key))
     for (const { key } of entries) {
@@ -35,7 +35,7 @@ export class WaitingLine {
 }
 
 /** How many places are free in a claim's area. */
-function freeBeside(claim: string, world: World): number {
+function freeBeside(claim: string, world: ChaosKeyspace): number {
   const [, eventId = '', areaId = ''] = claim.split(':')
   const length = Number(world.get(`area:${eventId}:${areaId}`)?.value.capacity)
   return Array.from({ length }, (_, slot) => claimOf({ eventId, areaId, slot })).filter(

@@ -1,7 +1,7 @@
-import type { Step } from '../history'
+import type { HistoryStep } from '../history'
 
 /** A broken rule, and its consequence at the counter. */
-export interface Violation {
+export interface ChaosViolation {
   rule: string
   /** `other`: a rule of the design is broken, whether or not somebody noticed. */
   counts: 'oversold' | 'lost' | 'duplicated' | 'other'
@@ -14,14 +14,14 @@ export interface Violation {
 }
 
 /** A stored value, parsed without the code that wrote it. */
-export interface Stored {
+export interface ChaosRecord {
   value: Record<string, unknown>
   leaseId: string | undefined
   revision: number
 }
 
 /** The store between two revisions. */
-export type World = Map<string, Stored>
+export type ChaosKeyspace = Map<string, ChaosRecord>
 
 export interface PlaceRef {
   eventId: string
@@ -29,7 +29,7 @@ export interface PlaceRef {
   slot: number
 }
 
-export interface Line extends PlaceRef {
+export interface ChaosTicketLine extends PlaceRef {
   ticketType: string
   priceType: string
   priceMinor: number
@@ -49,10 +49,10 @@ export function parsed(text: string): Record<string, unknown> | undefined {
 export const isKind = (kind: string, key: string) => key.startsWith(`${kind}:`)
 
 /** The tickets of a basket or an order. Also reads the compact form that groups use. */
-export function linesOf(value: Record<string, unknown>): Line[] {
-  if (Array.isArray(value.lines)) return value.lines as Line[]
+export function linesOf(value: Record<string, unknown>): ChaosTicketLine[] {
+  if (Array.isArray(value.lines)) return value.lines as ChaosTicketLine[]
   if (typeof value.lines !== 'object' || value.lines === null) return []
-  const { kinds, rows } = value.lines as { kinds: Omit<Line, 'slot'>[]; rows: [number, number][] }
+  const { kinds, rows } = value.lines as { kinds: Omit<ChaosTicketLine, 'slot'>[]; rows: [number, number][] }
   return rows.flatMap(([kind, slot]) => {
     const said = kinds[kind]
     return said ? { ...said, slot } : []
@@ -70,7 +70,7 @@ export const claimOf = ({ eventId, areaId, slot }: PlaceRef) =>
   `claim:${eventId}:${areaId}:${String(slot).padStart(6, '0')}`
 
 /** Applies a revision to `world`. */
-export function applied(world: World, { revision, changes }: Step): void {
+export function applied(world: ChaosKeyspace, { revision, changes }: HistoryStep): void {
   for (const { key, value, leaseId } of changes) {
     const json = value === undefined ? undefined : parsed(value)
     if (json) world.set(key, { value: json, leaseId, revision })

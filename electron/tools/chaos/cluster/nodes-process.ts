@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EtcdBinary } from '../../../cluster/etcd/local'
 import { readOrDrawCluster } from '../../../cluster/etcd/local/cluster-file'
-import type { ClusterNode } from '../../../cluster/etcd/local/cluster-shape'
+import type { LocalNodeConfig } from '../../../cluster/etcd/local/cluster-shape'
 import { findNodes } from '../../../cluster/etcd/local/found-nodes'
 import { clientUrl, nodeDataPath, peerUrl } from '../../../cluster/etcd/local/node-arguments'
 import { planNode } from '../../../cluster/etcd/local/node-plan'
@@ -14,7 +14,7 @@ import { serveTasks } from '../../bench/processes'
 import { quietLog as log } from '../../testing/log'
 import { mutants } from '../mutants'
 import { patiently } from '../patiently'
-import { type Beginning, type StartRule, theRule, whoBegins } from './start-rule'
+import { type NodeStartOptions, type StartRule, theRule, whoBegins } from './start-rule'
 
 /*
  * The parent process of a campaign's etcd nodes. The embedded cluster's supervisor restarts a dead node at once; here
@@ -45,7 +45,7 @@ const running = new Map<string, ChildProcess>()
 const folder = () => join(given.dataDir, 'etcd')
 
 /** Starts nodes one after another. A node without data gets the member list from the nodes started before it. */
-async function begin(beginnings: readonly Beginning[], cluster = noted.now): Promise<void> {
+async function begin(beginnings: readonly NodeStartOptions[], cluster = noted.now): Promise<void> {
   const isAwaited = beginnings.some(({ as }) => as !== 'member')
   for (const { node, as, flags = [] } of beginnings) {
     if (running.has(node.name)) continue
@@ -65,7 +65,7 @@ async function begin(beginnings: readonly Beginning[], cluster = noted.now): Pro
   }
 }
 
-const withoutNote = ({ name, clientPort, peerPort }: ClusterNode): ClusterNode => ({
+const withoutNote = ({ name, clientPort, peerPort }: LocalNodeConfig): LocalNodeConfig => ({
   name,
   clientPort,
   peerPort,

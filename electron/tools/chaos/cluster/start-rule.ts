@@ -1,24 +1,24 @@
 import { LocalClusterFailure } from '../../../cluster/etcd/local'
-import type { ClusterNode } from '../../../cluster/etcd/local/cluster-shape'
+import type { LocalNodeConfig } from '../../../cluster/etcd/local/cluster-shape'
 import { type FoundNode, type Starting, whoStarts } from '../../../cluster/etcd/local/who-starts'
 
 /** A node to start; `flags` are extra etcd flags that a mutant's rule adds. */
-export interface Beginning extends Starting {
+export interface NodeStartOptions extends Starting {
   flags?: readonly string[]
 }
 
 /** Which nodes start after all were down. */
 export interface StartRule {
-  whoStarts(found: readonly FoundNode[], usedBefore: boolean): Beginning[]
+  whoStarts(found: readonly FoundNode[], usedBefore: boolean): NodeStartOptions[]
   /** The nodes to start after a person chose to continue with one node's data. */
-  goingOnWith(...decided: Parameters<typeof goingOnWith>): Beginning[]
+  goingOnWith(...decided: Parameters<typeof goingOnWith>): NodeStartOptions[]
 }
 
 /**
  * The node starts with just enough empty ones for a majority, which can elect no other. So its whole log survives, as in the
  * product's rescue, and the cluster keeps its revisions for the checker.
  */
-function goingOnWith(name: string, nodes: readonly ClusterNode[]): Starting[] {
+function goingOnWith(name: string, nodes: readonly LocalNodeConfig[]): Starting[] {
   const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]
   const beside = others.slice(0, Math.floor(nodes.length / 2))
   return [
@@ -35,7 +35,7 @@ export function whoBegins(
   rule: StartRule,
   found: readonly FoundNode[],
   goOnWith: string | undefined,
-): Beginning[] {
+): NodeStartOptions[] {
   const nodes = found.map(({ node }) => node)
   if (goOnWith !== undefined) return rule.goingOnWith(goOnWith, nodes)
   try {

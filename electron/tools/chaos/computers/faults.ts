@@ -4,7 +4,7 @@ import type { Computer } from '../../testing/computers/computer'
 import { untilCopy } from '../../testing/computers/site'
 
 /** Three computers that vote and sell. */
-export interface Stage {
+export interface ComputerFaultContext {
   all: Computer[]
   leader: Computer
   follower: Computer
@@ -12,16 +12,16 @@ export interface Stage {
 }
 
 /** Strikes, and mends what a person would mend. @returns the milliseconds until the computers that should sell had sold */
-type Fault = (stage: Stage) => Promise<number>
+type ComputerFault = (stage: ComputerFaultContext) => Promise<number>
 
-const besides = ({ all }: Stage, one: Computer) => all.filter(other => other !== one)
+const besides = ({ all }: ComputerFaultContext, one: Computer) => all.filter(other => other !== one)
 
 async function untilSold(computers: Computer[], since = performance.now()): Promise<number> {
   await Promise.all(computers.map(one => one.sell()))
   return performance.now() - since
 }
 
-async function powerCut(stage: Stage, one: Computer, whileOff?: () => Promise<void>): Promise<number> {
+async function powerCut(stage: ComputerFaultContext, one: Computer, whileOff?: () => Promise<void>): Promise<number> {
   const at = performance.now()
   one.cutPower()
   const ms = await untilSold(besides(stage, one), at)
@@ -37,7 +37,7 @@ async function trouble(selling: Computer[], end: () => void): Promise<number> {
   return ms
 }
 
-async function night({ all, random }: Stage, meanwhile?: () => void): Promise<number> {
+async function night({ all, random }: ComputerFaultContext, meanwhile?: () => void): Promise<number> {
   for (const one of random.shuffled(all)) {
     await one.shutDown()
     await one.stayOffFor(12)
@@ -53,11 +53,11 @@ async function night({ all, random }: Stage, meanwhile?: () => void): Promise<nu
   return ms
 }
 
-function readdress({ all }: Stage): void {
+function readdress({ all }: ComputerFaultContext): void {
   for (const { plug } of all) plug.readdress()
 }
 
-export const faults: Record<string, Fault> = {
+export const faults: Record<string, ComputerFault> = {
   'the leader dies': stage => powerCut(stage, stage.leader),
   'a follower dies': stage => powerCut(stage, stage.follower),
   'the leader dies, and loses its data': stage =>

@@ -8,9 +8,9 @@ import { ensureBuilt } from '../../testing/built'
 import type { Computer } from '../../testing/computers/computer'
 import { lackedAt, openVenueAt, Site, untilThree } from '../../testing/computers/site'
 import { until } from '../../testing/computers/until'
-import { faults, type Stage } from './faults'
+import { faults, type ComputerFaultContext } from './faults'
 
-interface Options {
+interface ComputerChaosOptions {
   seed: number
   /** Every fault strikes once in a round. Rounds go on until this many orders are made. */
   orders: number
@@ -23,7 +23,7 @@ interface Options {
 const betweenSalesMs = 100
 
 /** Builds a venue of three computers while it sells, and then lets whole computers and their cables fail. */
-export async function runOnComputers({ seed, orders, purchases, signal, onProgress }: Options) {
+export async function runOnComputers({ seed, orders, purchases, signal, onProgress }: ComputerChaosOptions) {
   await ensureBuilt()
   using site = new Site()
   const random = seededRandom(seed, 'computers')
@@ -98,7 +98,7 @@ async function keepSelling(computer: Computer, over: AbortSignal) {
   return () => until(`${computer.name} finishes its sale`, trySale)
 }
 
-function calmStage(all: Computer[], random: Random): Promise<Stage> {
+function calmStage(all: Computer[], random: Random): Promise<ComputerFaultContext> {
   return until('one computer leads', async () => {
     await Promise.all(all.map(one => one.sell()))
     const topologies = await Promise.all(all.map(untilThree))
@@ -111,7 +111,7 @@ function calmStage(all: Computer[], random: Random): Promise<Stage> {
 }
 
 /** The median time of a sale at the leader's own node, and at the same node through two node agents. */
-async function salesInTurns({ leader, follower }: Stage) {
+async function salesInTurns({ leader, follower }: ComputerFaultContext) {
   const pairs: number[][] = []
   const timed = async (one: Computer, at = performance.now()) => one.sell().then(() => performance.now() - at)
   while (pairs.length < 201) pairs.push([await timed(leader), await timed(follower)])

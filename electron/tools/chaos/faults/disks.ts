@@ -2,7 +2,7 @@ import { cp, rename, rm } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { NodeAddress } from '../cluster/nodes-process'
 import { patiently } from '../patiently'
-import type { Arena, Fault } from './fault'
+import type { ChaosEnvironment, ChaosFault } from './fault'
 import { theLeader } from './nodes'
 import { junkKey, makeRoom, withAdmin } from './room'
 
@@ -14,7 +14,7 @@ const lateMs = 4_000
 const silentMs = 10_000
 
 /** The nodes of a cluster, as a power cut finds them: only `whole` and `spoiled` have the last sales. */
-interface Parts {
+interface NodesByDiskState {
   whole: NodeAddress
   /** The nodes whose disks are damaged: as many as may fail at once. */
   spoiled: readonly NodeAddress[]
@@ -22,7 +22,7 @@ interface Parts {
   behind: readonly NodeAddress[]
 }
 
-async function partsOf(arena: Arena): Promise<Parts> {
+async function partsOf(arena: ChaosEnvironment): Promise<NodesByDiskState> {
   const { cluster, random } = arena
   const whole = await theLeader(arena)
   const others = random.shuffled(cluster.nodes.filter(node => node !== whole))
@@ -42,7 +42,7 @@ const copyPath = ({ dataPath }: NodeAddress) => `${dataPath}.copy`
  * Replaces the nodes that were left out and, as an admin would, any node that stays silent. The node with the last
  * sales stays silent if the others went on without those sales.
  */
-async function comeBack(arena: Arena, leftOut: readonly NodeAddress[]): Promise<void> {
+async function comeBack(arena: ChaosEnvironment, leftOut: readonly NodeAddress[]): Promise<void> {
   const { cluster } = arena
   const replace = async (nodes: readonly NodeAddress[]) => {
     for (const node of nodes) await patiently(() => cluster.replace(node))
@@ -56,8 +56,8 @@ async function comeBack(arena: Arena, leftOut: readonly NodeAddress[]): Promise<
 
 /** All nodes die at once, and the only one that has the last sales starts late. */
 async function powerCut(
-  arena: Arena,
-  { whole, behind }: Parts,
+  arena: ChaosEnvironment,
+  { whole, behind }: NodesByDiskState,
   spoil: () => Promise<unknown>,
 ): Promise<void> {
   const { cluster, observer, strike } = arena
@@ -75,7 +75,7 @@ async function powerCut(
 }
 
 /** Copies the data of some nodes, then runs the cluster until the copy is outdated. */
-async function copyData({ cluster }: Arena, nodes: readonly NodeAddress[]): Promise<void> {
+async function copyData({ cluster }: ChaosEnvironment, nodes: readonly NodeAddress[]): Promise<void> {
   await each(nodes, cluster.kill)
   await each(nodes, node => cp(node.dataPath, copyPath(node), { recursive: true }))
   await cluster.revive(...nodes)
@@ -86,7 +86,7 @@ async function copyData({ cluster }: Arena, nodes: readonly NodeAddress[]): Prom
 }
 
 /** Faults of the nodes' data. */
-export const diskFaults: readonly Fault[] = [
+export const diskFaults: readonly ChaosFault[] = [
   {
     name: 'disk lost',
     async run(arena) {

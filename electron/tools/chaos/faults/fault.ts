@@ -4,7 +4,7 @@ import type { Observer } from '../observer'
 import type { ChaosTerminal } from '../terminals'
 
 /** What a fault works on. */
-export interface Arena {
+export interface ChaosEnvironment {
   cluster: ChaosCluster
   terminals: readonly ChaosTerminal[]
   observer: Observer
@@ -14,7 +14,7 @@ export interface Arena {
 }
 
 /** A fault, which is healed again when `run` resolves. */
-export interface Fault {
+export interface ChaosFault {
   name: string
-  run(arena: Arena): Promise<void>
+  run(arena: ChaosEnvironment): Promise<void>
 }

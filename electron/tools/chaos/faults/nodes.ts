@@ -1,14 +1,14 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { NodeAddress } from '../cluster/nodes-process'
-import type { Arena, Fault } from './fault'
+import type { ChaosEnvironment, ChaosFault } from './fault'
 
-const someNode = ({ cluster, random }: Arena) => random.pick(cluster.nodes)
-export const theLeader = async (arena: Arena) => (await arena.cluster.leader()) ?? someNode(arena)
+const someNode = ({ cluster, random }: ChaosEnvironment) => random.pick(cluster.nodes)
+export const theLeader = async (arena: ChaosEnvironment) => (await arena.cluster.leader()) ?? someNode(arena)
 /** Picks enough nodes that the rest have no quorum. */
-const majority = ({ cluster, random }: Arena) =>
+const majority = ({ cluster, random }: ChaosEnvironment) =>
   random.shuffled(cluster.nodes).slice(0, Math.floor(cluster.nodes.length / 2) + 1)
 
-async function killAndRevive({ cluster, strike }: Arena, nodes: readonly NodeAddress[], deadMs: number) {
+async function killAndRevive({ cluster, strike }: ChaosEnvironment, nodes: readonly NodeAddress[], deadMs: number) {
   strike()
   await Promise.all(nodes.map(node => cluster.kill(node)))
   await pause(deadMs)
@@ -16,7 +16,7 @@ async function killAndRevive({ cluster, strike }: Arena, nodes: readonly NodeAdd
   await cluster.whole()
 }
 
-async function freezeAndThaw({ cluster, strike }: Arena, nodes: readonly NodeAddress[], frozenMs: number) {
+async function freezeAndThaw({ cluster, strike }: ChaosEnvironment, nodes: readonly NodeAddress[], frozenMs: number) {
   strike()
   await Promise.all(nodes.map(node => cluster.freeze(node)))
   await pause(frozenMs)
@@ -25,7 +25,7 @@ async function freezeAndThaw({ cluster, strike }: Arena, nodes: readonly NodeAdd
 }
 
 /** Faults of the nodes' processes. */
-export const nodeFaults: readonly Fault[] = [
+export const nodeFaults: readonly ChaosFault[] = [
   {
     name: 'node killed',
     run: arena => killAndRevive(arena, [someNode(arena)], 300 + arena.random.below(1_500)),

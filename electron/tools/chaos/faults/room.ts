@@ -1,6 +1,6 @@
 import { Etcd3 } from 'etcd3'
 import { patiently } from '../patiently'
-import type { Arena } from './fault'
+import type { ChaosEnvironment } from './fault'
 
 /** Without a deadline, a member that has no leader may never answer. */
 const answerMs = 5_000
@@ -20,7 +20,7 @@ export async function withAdmin<T>(endpoint: string, work: (admin: Etcd3) => Pro
 }
 
 /** Drops every revision but the newest, after the observer has them. */
-export async function compactNow({ cluster, observer }: Arena): Promise<void> {
+export async function compactNow({ cluster, observer }: ChaosEnvironment): Promise<void> {
   await patiently(async () => {
     const { revision } = await cluster.direct.range('', '\0', { limit: 1 })
     await observer.reached(revision)
@@ -34,7 +34,7 @@ export async function compactNow({ cluster, observer }: Arena): Promise<void> {
  * Frees space on every member. Each member raises its own alarm when it applies the write that filled it. So the
  * cluster has room only once every member has dropped the compacted data, which happens after the compaction returns.
  */
-export async function makeRoom(arena: Arena): Promise<void> {
+export async function makeRoom(arena: ChaosEnvironment): Promise<void> {
   const { cluster } = arena
   const roomyBytes = cluster.quotaBytes / 2
   const [some = ''] = cluster.endpoints

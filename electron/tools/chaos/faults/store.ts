@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { patiently } from '../patiently'
-import type { Fault } from './fault'
+import type { ChaosFault } from './fault'
 import { compactNow, junkKey, makeRoom, withAdmin } from './room'
 
 const junkBytes = 1_000_000
 
 /** Faults of the store. */
-export const storeFaults: readonly Fault[] = [
+export const storeFaults: readonly ChaosFault[] = [
   {
     // Compacts while every till's watch is disconnected, so the revisions it missed are gone when it reconnects.
     name: 'compacted past every cursor',

@@ -2,15 +2,15 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { patiently } from '../patiently'
 import type { ChaosTerminal } from '../terminals'
 import type { Weather } from '../till/network'
-import type { Arena, Fault } from './fault'
+import type { ChaosEnvironment, ChaosFault } from './fault'
 
-const aTill = ({ terminals, random }: Arena): ChaosTerminal => random.pick(terminals)
-const some = ({ terminals, random }: Arena) =>
+const aTill = ({ terminals, random }: ChaosEnvironment): ChaosTerminal => random.pick(terminals)
+const some = ({ terminals, random }: ChaosEnvironment) =>
   random.shuffled(terminals).slice(0, 1 + random.below(terminals.length))
 
 /** Disturbs the connections of some tills for a while. */
 async function spoil(
-  arena: Arena,
+  arena: ChaosEnvironment,
   forMs: number,
   how: (proxy: ChaosTerminal['proxies'][number]) => void,
 ): Promise<void> {
@@ -22,7 +22,7 @@ async function spoil(
 }
 
 /** Sets the network `Weather` of some tills for a while. A till that is restarting gets `fair`. */
-async function weather(arena: Arena, kind: Exclude<Weather, 'fair'>, forMs: number): Promise<void> {
+async function weather(arena: ChaosEnvironment, kind: Exclude<Weather, 'fair'>, forMs: number): Promise<void> {
   const tills = some(arena)
   arena.strike()
   await Promise.all(tills.map(till => till.weather(kind).catch(() => undefined)))
@@ -30,7 +30,7 @@ async function weather(arena: Arena, kind: Exclude<Weather, 'fair'>, forMs: numb
   await Promise.all(tills.map(till => till.weather('fair').catch(() => undefined)))
 }
 
-async function killAndStart(arena: Arena, till: ChaosTerminal): Promise<void> {
+async function killAndStart(arena: ChaosEnvironment, till: ChaosTerminal): Promise<void> {
   arena.strike()
   await till.kill()
   await pause(arena.random.below(1_000))
@@ -39,7 +39,7 @@ async function killAndStart(arena: Arena, till: ChaosTerminal): Promise<void> {
 }
 
 /** Faults of the terminals, and of the network between them and the nodes. */
-export const tillFaults: readonly Fault[] = [
+export const tillFaults: readonly ChaosFault[] = [
   {
     name: 'answers dropped',
     run: arena => spoil(arena, 800 + arena.random.below(1_500), proxy => proxy.dropNextAnswer()),

@@ -3,7 +3,7 @@ import type { StartRule } from '../cluster/start-rule'
 import type { Hunting } from './hunting'
 
 /** What a mutant may know of the terminal it sits in. */
-export interface Life {
+export interface MutantContext {
   /** True while the terminal settles the operations left open before its restart. */
   recovering: boolean
 }
@@ -14,7 +14,7 @@ export interface Mutant {
   breaks: string
   /** The options that expose it best; without them the defaults apply. */
   hunting?: Hunting
-  wrap?(connection: Connection, life: Life): Connection
+  wrap?(connection: Connection, life: MutantContext): Connection
   start?: Partial<StartRule>
   /** An expression that stands once in a file under `electron/`, and what takes its place. */
   edit?: { file: string; right: string; wrong: string }

@@ -1,7 +1,7 @@
 import { ClusterFailure, type Connection, type Txn, type TxnResult } from '../../../cluster/etcd/model'
 import { contestedSeats, dyingTills, type Hunting, quietTills } from './hunting'
 import { isTombstone } from './messages'
-import type { Life, Mutant } from './mutant'
+import type { MutantContext, Mutant } from './mutant'
 
 /* Engines that draw the wrong conclusion from an answer that is missing. */
 
@@ -28,7 +28,7 @@ async function again(connection: Connection, txn: Txn, times: number): Promise<T
 const silent = (
   breaks: string,
   hunting: Hunting,
-  txn: (connection: Connection, txn: Txn, life: Life) => Promise<TxnResult>,
+  txn: (connection: Connection, txn: Txn, life: MutantContext) => Promise<TxnResult>,
 ): Mutant => ({
   breaks,
   hunting,

@@ -8,8 +8,8 @@ import { obtainEtcd, startLocalCluster } from '../../../cluster/etcd/local'
 import { oldestKept } from '../../../cluster/etcd/watch'
 import { sharedNow } from '../../bench/clock'
 import { quietLog as log } from '../../testing/log'
-import { applied, type World } from '../checker/world'
-import type { Step } from '../history'
+import { applied, type ChaosKeyspace } from '../checker/world'
+import type { HistoryStep } from '../history'
 import { observe } from '../observer'
 import type { Restore } from '../options'
 import { patiently } from '../patiently'
@@ -27,13 +27,13 @@ export async function startRestoredCluster(folder: string, size: 1 | 3 | 5) {
   const direct = connect({ endpoints, namespace, seed: 'campaign', log })
   const newest = async () => (await patiently(() => direct.range('', '\0', { limit: 1 }))).revision
   const ages: Age[] = []
-  const world: World = new Map()
+  const world: ChaosKeyspace = new Map()
 
   async function beginAge(after?: Restore) {
     const revision = await patiently(async () => oldestKept(direct, 1, await newest()))
     const kvs = await patiently(() => allUnder(direct, '', { revision }))
     const age: Age = { after, steps: [], endedAt: Number.POSITIVE_INFINITY }
-    const onStep = (step: Step) => {
+    const onStep = (step: HistoryStep) => {
       age.steps.push(step)
       applied(world, step)
     }

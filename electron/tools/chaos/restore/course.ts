@@ -1,25 +1,25 @@
-import { isKind, type Stored } from '../checker/world'
+import { isKind, type ChaosRecord } from '../checker/world'
 import type { ChaosOptions, Restore } from '../options'
 import type { RestoredCluster } from './cluster'
-import type { Shop } from './shop'
-import type { Till } from './tills'
+import type { ChaosShop } from './shop'
+import type { RestoreTestTill } from './tills'
 
 /** What a restore works on. */
-export interface Stage extends Pick<ChaosOptions, 'faults'> {
+export interface RestoreTestContext extends Pick<ChaosOptions, 'faults'> {
   cluster: RestoredCluster
-  tills: readonly [Till, ...Till[]]
-  shop: Shop
+  tills: readonly [RestoreTestTill, ...RestoreTestTill[]]
+  shop: ChaosShop
   /** How many orders are made in each stretch of selling. */
   orders: number
   /** Records that a fault strikes now. */
   strike(name: string): void
   /** Waits until all of these hold. One that does not come true in time makes the run void. */
-  until(wanted: Wanted): Promise<void>
+  until(wanted: CoverageGoals): Promise<void>
 }
-type Wanted = Record<string, () => boolean>
+type CoverageGoals = Record<string, () => boolean>
 
 /** The keys of a kind, as the observer has them now. */
-export const stored = ({ cluster }: Stage, kind: string): Stored[] =>
+export const stored = ({ cluster }: RestoreTestContext, kind: string): ChaosRecord[] =>
   [...cluster.world].flatMap(([key, one]) => (isKind(kind, key) ? one : []))
 
 /** Whether a count has grown since now. */
@@ -29,17 +29,17 @@ export function grows(count: () => number, by = 1): () => boolean {
 }
 
 /** Whether a key of this kind was written since now. */
-const written = (stage: Stage, kind: string) =>
+const written = (stage: RestoreTestContext, kind: string) =>
   grows(() => Math.max(0, ...stored(stage, kind).map(({ revision }) => revision)))
 
 /** Whether a gift card or a voucher was used since now. */
-function codeUsed(stage: Stage): () => boolean {
+function codeUsed(stage: RestoreTestContext): () => boolean {
   const kinds = [written(stage, 'gift'), written(stage, 'voucher')]
   return () => kinds.some(isWritten => isWritten())
 }
 
 /** Lets the tills sell for a stretch. It ends by what has happened, so a busy machine only makes it longer. */
-export const sell = (stage: Stage, more: Wanted = {}) =>
+export const sell = (stage: RestoreTestContext, more: CoverageGoals = {}) =>
   stage.until({
     'enough orders': grows(
       () => stored(stage, 'order').filter(({ value }) => !value.callId).length,
@@ -51,7 +51,7 @@ export const sell = (stage: Stage, more: Wanted = {}) =>
     ...more,
   })
 
-async function switchOn(till: Till): Promise<void> {
+async function switchOn(till: RestoreTestTill): Promise<void> {
   await till.start()
   await till.ask('sell', undefined)
 }
@@ -59,7 +59,7 @@ async function switchOn(till: Till): Promise<void> {
 export const leftAlone = 'all tills but one killed'
 
 /** Each restore, from the moment at which the backup is old enough, until the tills have sold on. */
-export const courses: Record<Restore, (stage: Stage) => Promise<void>> = {
+export const courses: Record<Restore, (stage: RestoreTestContext) => Promise<void>> = {
   async 'all tills on'(stage) {
     const { cluster, tills, shop, strike, until } = stage
     const restoreEpoch = () =>

@@ -13,7 +13,7 @@ import { openVenue, requireShifts } from '../venue'
 import { checkRestores } from './checker'
 import { erasedIn, journalViolations } from './checker/people'
 import { startRestoredCluster } from './cluster'
-import { courses, grows, leftAlone, type Stage, sell, stored } from './course'
+import { courses, grows, leftAlone, type RestoreTestContext, sell, stored } from './course'
 import { startMailSink } from './mail-sink'
 import { fewCustomers } from './operations'
 import { openShop } from './shop'
@@ -59,7 +59,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
 
   const struck: Struck[] = []
   const voidBecause: string[] = []
-  const stage: Stage = {
+  const stage: RestoreTestContext = {
     cluster,
     tills,
     shop,
@@ -126,7 +126,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
 }
 
 /** The tills' journals, once they have had the time to forget who was erased last. */
-async function journalsOf({ tills, cluster }: Stage): Promise<Map<string, string>> {
+async function journalsOf({ tills, cluster }: RestoreTestContext): Promise<Map<string, string>> {
   await cluster.observed()
   for (const giveUpAt = performance.now() + forgetsWithinMs; ; await pause(500)) {
     const journals = new Map<string, string>()

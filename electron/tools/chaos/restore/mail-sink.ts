@@ -3,11 +3,11 @@ import { type AddressInfo, createServer } from 'node:net'
 import { createInterface } from 'node:readline'
 import { keyIn } from '../../../services/mail'
 import { sharedNow } from '../../bench/clock'
-import type { Mail } from './history'
+import type { ChaosMail } from './history'
 
 /** Takes every email on the loopback, and notes which message it is. The tests' Exim would have to be installed. */
 export async function startMailSink() {
-  const mails: Mail[] = []
+  const mails: ChaosMail[] = []
   const server = createServer(socket => {
     let message: string | undefined
     // A till may be killed in the middle of a message.

@@ -5,7 +5,7 @@ import type { Services } from '../../../application/capabilities'
 import { allUnder } from '../../../cluster/etcd/all-under'
 import { keyspace } from '../../../data/keyspace'
 import { operations } from '../till/operations'
-import type { Operation } from '../till/operations/operation'
+import type { ChaosOperation } from '../till/operations/operation'
 import { aSale, hasSold } from '../till/operations/steps'
 import { manager } from '../till/window'
 
@@ -35,7 +35,7 @@ export const operationsOf = ({
   mail,
   settlements,
   warehouse,
-}: Services): Operation[] => [
+}: Services): ChaosOperation[] => [
   // Erasures need a supply.
   ...operations.map(one => (one.name === 'make a customer' ? { ...one, weight: 4 } : one)),
   {

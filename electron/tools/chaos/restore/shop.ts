@@ -2,24 +2,24 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { newId } from '#shared/base/ids'
 import type { Random } from '../../../services/demo/venue/random'
 import { programAt } from '../../testing/api-venue'
-import type { World } from '../checker/world'
+import type { ChaosKeyspace } from '../checker/world'
 import { venue } from '../venue'
-import type { Call } from './history'
-import type { Till } from './tills'
+import type { ShopCall } from './history'
+import type { RestoreTestTill } from './tills'
 
-type Key = { secret: string }
+type ShopApiKey = { secret: string }
 
 const orderEveryMs = 700
 const tryRevokedEveryMs = 50
 
 /** A web shop. It orders through whichever till runs, and repeats its calls, also those that were answered. */
-export function openShop(key: Key, tills: readonly Till[], world: World, random: Random) {
-  const calls: (Call & { body: unknown })[] = []
+export function openShop(key: ShopApiKey, tills: readonly RestoreTestTill[], world: ChaosKeyspace, random: Random) {
+  const calls: (ShopCall & { body: unknown })[] = []
   let servedRevoked = 0
   let isOpen = true
 
   /** @returns undefined without an answer */
-  async function send(key: Key, ...call: Parameters<ReturnType<typeof programAt>>) {
+  async function send(key: ShopApiKey, ...call: Parameters<ReturnType<typeof programAt>>) {
     const apis = tills.flatMap(till => till.api() ?? [])
     return apis.length === 0 ? undefined : programAt(random.pick(apis), key)(...call).catch(() => undefined)
   }
@@ -62,7 +62,7 @@ export function openShop(key: Key, tills: readonly Till[], world: World, random:
       for (const call of calls.filter(({ orderIds }) => orderIds.size > 0)) await order(call)
     },
     /** From now on, another program keeps calling with this key. */
-    goOnWithRevoked(revoked: Key): void {
+    goOnWithRevoked(revoked: ShopApiKey): void {
       void keep(tryRevokedEveryMs, async () => {
         if ((await send(revoked, 'GET /events'))?.status === 200) servedRevoked++
       })
@@ -71,4 +71,4 @@ export function openShop(key: Key, tills: readonly Till[], world: World, random:
     [Symbol.asyncDispose]: close,
   }
 }
-export type Shop = ReturnType<typeof openShop>
+export type ChaosShop = ReturnType<typeof openShop>

@@ -1,27 +1,27 @@
 import { apiPrefix } from '#shared/api/venue-server'
 import { newId } from '#shared/base/ids'
 import type { Services } from '../../../application/capabilities'
-import { beginLife, type Life } from '../../../application/startup/life'
+import { beginLife, type AppLifecycle } from '../../../application/startup/life'
 import { seededRandom } from '../../../services/demo/venue/random'
 import { serveTasks } from '../../bench/processes'
 import { quietLog } from '../../testing/log'
 import { patiently } from '../patiently'
 import { openRecorder } from '../till/recorder'
 import { runWindow } from '../till/run-window'
-import type { StartInput } from '../till/terminal-process'
-import { manager, type Window } from '../till/window'
+import type { ChaosStartInput } from '../till/terminal-process'
+import { manager, type ChaosWindow } from '../till/window'
 import { venue } from '../venue'
 import { operationsOf, settle } from './operations'
 
 /* A till of a run with restores: the whole application, with the campaign's cashiers instead of pages. */
 
-export type TillInput = Omit<StartInput, 'holdTtlMs' | 'clockAheadMs' | 'operations'>
+export type TillInput = Omit<ChaosStartInput, 'holdTtlMs' | 'clockAheadMs' | 'operations'>
 
 const reportsWithinMs = 120_000
 
-let life: Life | undefined
+let life: AppLifecycle | undefined
 let given: TillInput
-let windows: Window[] | undefined
+let windows: ChaosWindow[] | undefined
 let working = false
 let work: Promise<void>[] = []
 
@@ -31,7 +31,7 @@ function services(): Services {
   return started
 }
 
-function openWindows(): Window[] {
+function openWindows(): ChaosWindow[] {
   const { id, seed } = given
   const seller = { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` }
   const terminal = { ...services(), id, seller }

@@ -53,4 +53,4 @@ export async function createTill(folder: string, input: Omit<TillInput, 'dataDir
     [Symbol.asyncDispose]: kill,
   }
 }
-export type Till = Awaited<ReturnType<typeof createTill>>
+export type RestoreTestTill = Awaited<ReturnType<typeof createTill>>

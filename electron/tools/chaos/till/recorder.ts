@@ -4,19 +4,19 @@ import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/etcd/model'
 import { refusalOf } from '../../../terminal/refusing'
 import { sharedNow } from '../../bench/clock'
-import type { Attempt, Outcome, Subject } from '../history'
+import type { ChaosAttempt, AttemptOutcome, Subject } from '../history'
 
 /*
  * A terminal's record of its attempts: one line when an attempt begins, one when it ends. Each line goes to the
  * operating system at once, so killing the process loses nothing.
  */
 
-type Line =
+type RecorderLine =
   | { t: 'begin'; id: string; operation: string; subject: Subject; at: number }
-  | { t: 'end'; id: string; at: number; outcome: Outcome; code?: string; stepId?: string }
+  | { t: 'end'; id: string; at: number; outcome: AttemptOutcome; code?: string; stepId?: string }
 
 /** An attempt's outcome, as its caller sees it. */
-export type Told<T> =
+export type RecordedOutcome<T> =
   | { outcome: 'ok'; value: T }
   | { outcome: 'refused' | 'unknown' | 'broken'; code: string }
 
@@ -27,12 +27,12 @@ export interface Recorder {
     subject: Subject,
     work: () => Promise<T>,
     stepOf?: (value: T) => string | undefined,
-  ): Promise<Told<T>>
+  ): Promise<RecordedOutcome<T>>
 }
 
 export function openRecorder(path: string): Recorder {
   const file = openSync(path, 'a')
-  const write = (line: Line) => writeSync(file, `${JSON.stringify(line)}\n`)
+  const write = (line: RecorderLine) => writeSync(file, `${JSON.stringify(line)}\n`)
   let attempts = 0
   return {
     async attempt(operation, subject, work, stepOf) {
@@ -61,12 +61,12 @@ function wordFor(error: unknown): { outcome: 'refused' | 'unknown' | 'broken'; c
 }
 
 /** Reads the attempts that a terminal recorded, across all restarts. */
-export async function readAttempts(path: string, terminalId: string): Promise<Attempt[]> {
+export async function readAttempts(path: string, terminalId: string): Promise<ChaosAttempt[]> {
   const text = await readFile(path, 'utf8').catch(() => '')
-  const attempts = new Map<string, Attempt>()
+  const attempts = new Map<string, ChaosAttempt>()
   for (const line of text.split('\n')) {
     if (line === '') continue
-    const entry: Line = JSON.parse(line)
+    const entry: RecorderLine = JSON.parse(line)
     if (entry.t === 'begin') {
       const { id, operation, subject, at } = entry
       attempts.set(id, {

@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { letGo } from './operations/baskets'
-import type { Operation } from './operations/operation'
-import type { Window } from './window'
+import type { ChaosOperation } from './operations/operation'
+import type { ChaosWindow } from './window'
 
 /** Draws operations while `isWorking`, and then settles and releases what is open. */
 export async function runWindow(
-  window: Window,
-  known: readonly Operation[],
+  window: ChaosWindow,
+  known: readonly ChaosOperation[],
   thinkMs: number,
   isWorking: () => boolean,
 ): Promise<void> {

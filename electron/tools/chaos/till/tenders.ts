@@ -3,19 +3,19 @@ import { keyspace } from '../../../data/keyspace'
 import type { RefundMethod } from '../../../services/selling/changes'
 import { cash } from '../../testing/terminal'
 import { venue } from '../venue'
-import type { Window } from './window'
+import type { ChaosWindow } from './window'
 
-type Tender = Input<'selling', 'commit'>['payments'][number]
+type ChaosTender = Input<'selling', 'commit'>['payments'][number]
 
 /** The share of payments, and of refunds, that use a gift card. */
 const giftShare = 0.15
 
 /** Cash, or what a gift card has on it and the rest in cash. Every till takes the same few cards. */
 export async function tendersFor(
-  { terminal, random }: Window,
+  { terminal, random }: ChaosWindow,
   dueMinor: number,
   share = giftShare,
-): Promise<Tender[]> {
+): Promise<ChaosTender[]> {
   if (random.next() >= share) return cash(dueMinor)
   const code = random.pick(venue.gifts)
   const kv = await terminal.connection.get(keyspace.gift.key(code)).catch(() => undefined)
@@ -26,8 +26,8 @@ export async function tendersFor(
 }
 
 /** Like `tendersFor` with cards instead of cash: one card, or two that pay half each. */
-export async function cardsFor(window: Window, dueMinor: number): Promise<Tender[]> {
-  const card = (amountMinor: number): Tender => ({ method: 'card', amountMinor })
+export async function cardsFor(window: ChaosWindow, dueMinor: number): Promise<ChaosTender[]> {
+  const card = (amountMinor: number): ChaosTender => ({ method: 'card', amountMinor })
   return (await tendersFor(window, dueMinor)).flatMap(tender => {
     if (tender.method !== 'cash') return [tender]
     const { amountMinor } = tender
@@ -39,7 +39,7 @@ export async function cardsFor(window: Window, dueMinor: number): Promise<Tender
 }
 
 /** Which way money goes back. */
-export function backTo({ random }: Window): RefundMethod {
+export function backTo({ random }: ChaosWindow): RefundMethod {
   if (random.next() >= giftShare) return { method: 'cash' }
   return { method: 'gift', code: random.pick(venue.gifts) }
 }

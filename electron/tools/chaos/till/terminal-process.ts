@@ -13,9 +13,9 @@ import { keepPresence, type Presence } from '../../../terminal/presence'
 import { serveTasks } from '../../bench/processes'
 import { quietLog } from '../../testing/log'
 import { startTerminal, type TestTerminal } from '../../testing/terminal'
-import type { Picture, Subject } from '../history'
+import type { ReplicaSnapshot, Subject } from '../history'
 import { mutants } from '../mutants'
-import type { Life } from '../mutants/mutant'
+import type { MutantContext } from '../mutants/mutant'
 import { type ChaosDoor, openChaosDoor } from './door'
 import { throughWeather, type Weather } from './network'
 import { operations } from './operations'
@@ -24,7 +24,7 @@ import { runWindow } from './run-window'
 
 /* A terminal of a campaign: some windows that sell at random, until they are told to stop or the process is killed. */
 
-export interface StartInput {
+export interface ChaosStartInput {
   id: string
   namespace: string
   /** The proxies, one before each node. */
@@ -53,17 +53,17 @@ let door: ChaosDoor | undefined
 let recorder: Recorder
 let work: Promise<void>[] = []
 
-const clockOf = ({ clockAheadMs }: StartInput): Clock => ({
+const clockOf = ({ clockAheadMs }: ChaosStartInput): Clock => ({
   ...systemClock,
   now: () => systemClock.now() + clockAheadMs,
 })
 
 /** Retries a start that fails because of the cluster, as the application does. */
-async function startUntilReady(input: StartInput, random: Random): Promise<TestTerminal> {
+async function startUntilReady(input: ChaosStartInput, random: Random): Promise<TestTerminal> {
   const { id, namespace, dataDir, holdTtlMs } = input
   const clock = clockOf(input)
   for (;;) {
-    const life: Life = { recovering: true }
+    const life: MutantContext = { recovering: true }
     const real = connect({ endpoints: input.endpoints, namespace, seed: id, log: quietLog })
     const through = throughWeather(real, () => weather, random)
     const connection = mutants[input.mutant ?? '']?.wrap?.(through, life) ?? through
@@ -93,11 +93,11 @@ async function startUntilReady(input: StartInput, random: Random): Promise<TestT
 }
 
 /** An order or a step that this terminal's journal has as begun, and its outcome. */
-type Entry = { subject: Subject; done: boolean | undefined }
+type PendingOutcome = { subject: Subject; done: boolean | undefined }
 
-async function journalled(dataDir: string): Promise<Map<string, Entry>> {
+async function journalled(dataDir: string): Promise<Map<string, PendingOutcome>> {
   const text = await readFile(join(dataDir, 'journal.ndjson'), 'utf8').catch(() => '')
-  const entries = new Map<string, Entry>()
+  const entries = new Map<string, PendingOutcome>()
   for (const line of text.slice(0, text.lastIndexOf('\n') + 1).split('\n')) {
     if (line === '') continue
     const { t, orderId = '', operationId = '' } = JSON.parse(line) as Record<string, string | undefined>
@@ -112,7 +112,7 @@ async function journalled(dataDir: string): Promise<Map<string, Entry>> {
 }
 
 /** Records the outcome that recovery gave each operation left open before the restart: done, or never. */
-async function recordRecovery(before: ReadonlyMap<string, Entry>, dataDir: string): Promise<void> {
+async function recordRecovery(before: ReadonlyMap<string, PendingOutcome>, dataDir: string): Promise<void> {
   const after = await journalled(dataDir)
   for (const [id, { subject, done }] of before) {
     const now = after.get(id)?.done
@@ -124,7 +124,7 @@ async function recordRecovery(before: ReadonlyMap<string, Entry>, dataDir: strin
 }
 
 const tasks = {
-  async start(input: StartInput): Promise<void> {
+  async start(input: ChaosStartInput): Promise<void> {
     const { seed, id, life, windows, thinkMs } = input
     process.env.CAMPAIGN_MUTANT = input.mutant ?? ''
     recorder = openRecorder(input.recordPath)
@@ -165,7 +165,7 @@ const tasks = {
   }: {
     revision: number
     withinMs: number
-  }): Promise<Picture | undefined> {
+  }): Promise<ReplicaSnapshot | undefined> {
     if (!terminal) return undefined
     const { replica, id } = terminal
     const late = new AbortController()
@@ -187,6 +187,6 @@ const tasks = {
   },
 }
 
-export type TerminalTasks = typeof tasks
+export type ChaosTerminalTasks = typeof tasks
 
 serveTasks(tasks, async () => terminal?.crash())

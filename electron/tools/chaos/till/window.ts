@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { Order, TicketLine } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../data/replica'
 import type { Clock } from '../../../platform/clock'
@@ -11,14 +11,14 @@ import type { ChaosDoor } from './door'
 import type { Recorder } from './recorder'
 
 /** A basket as the cashier at a window knows it. */
-export interface Held {
+export interface ChaosBasket {
   basketId: string
   orderId: string
   lines: readonly TicketLine[]
 }
 
 /** One cashier with one customer after another: what the operations work on. */
-export interface Window {
+export interface ChaosWindow {
   terminal: Pick<
     TestTerminal,
     | 'id'
@@ -41,15 +41,15 @@ export interface Window {
   random: Random
   recorder: Recorder
   /** The open baskets, as far as this window knows. */
-  held: Held[]
+  held: ChaosBasket[]
   /** Operations of unknown outcome: the window resends them or asks for the outcome. */
   unsettled: { again(): Promise<void>; settle(): Promise<void> }[]
   /** Orders that were sold here, with the tickets they have left as far as this window was told. */
-  sold: Sold[]
+  sold: ChaosSale[]
 }
 
 /** An order as the cashier at a window knows it. */
-export interface Sold {
+export interface ChaosSale {
   order: Order
   /** The tickets that the order still has. */
   lines: readonly TicketLine[]
@@ -57,9 +57,9 @@ export interface Sold {
 
 export { manager } from '../../testing/shifts'
 
-export const hasBasket = ({ held }: Window) => held.length > 0
-export const aBasket = ({ held, random }: Window): Held => random.pick(held)
-export function forget(window: Window, basket: Held): void {
+export const hasBasket = ({ held }: ChaosWindow) => held.length > 0
+export const aBasket = ({ held, random }: ChaosWindow): ChaosBasket => random.pick(held)
+export function forget(window: ChaosWindow, basket: ChaosBasket): void {
   window.held = window.held.filter(other => other !== basket)
 }
 
@@ -67,13 +67,13 @@ export function forget(window: Window, basket: Held): void {
 const remembered = 30
 
 /** Remembers an acknowledged sale, so that its tickets can be returned later. */
-export function remember(window: Window, order: Order, lines: readonly TicketLine[] = order.lines): void {
+export function remember(window: ChaosWindow, order: Order, lines: readonly TicketLine[] = order.lines): void {
   const others = window.sold.filter(other => other.order.orderId !== order.orderId)
   window.sold = [...others, { order, lines }].slice(-remembered)
 }
 
 /** The till's current state, as this terminal's pages see it. */
-export async function tillNow({ selling }: Window['terminal']) {
+export async function tillNow({ selling }: ChaosWindow['terminal']) {
   for await (const { value } of selling.till.follow(undefined, undefined)) return value
   throw new Error('A feed begins with a snapshot')
 }
@@ -82,14 +82,14 @@ export async function tillNow({ selling }: Window['terminal']) {
 export const newIds = () => ({ basketId: newId(), orderId: newId() })
 
 /** Whether this terminal shows the gala on the layout with the pit. */
-export const hasPit = ({ replica }: Window['terminal']) =>
+export const hasPit = ({ replica }: ChaosWindow['terminal']) =>
   replica.state.inventories.get(venue.eventId)?.event?.value.plan?.layoutId === 'pit'
 
 /** How many of the best free seats everybody wants. */
 const wantedByAll = 12
 
 /** One to `most` of the best seats that this terminal shows free: every till wants the same. */
-export function bestSeats({ terminal, random }: Window, most: number): Wanted[] {
+export function bestSeats({ terminal, random }: ChaosWindow, most: number): PlaceSelection[] {
   const { eventId, hall } = venue
   const area = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)
   const capacity = area?.area?.value.capacity ?? 0
@@ -108,14 +108,14 @@ export function bestSeats({ terminal, random }: Window, most: number): Wanted[] 
 }
 
 /** Asks for one to `most` adjacent seats of the hall; the engine chooses the best. */
-export function bestTogether({ random }: Window, most: number): Wanted[] {
+export function bestTogether({ random }: ChaosWindow, most: number): PlaceSelection[] {
   const { eventId, hall } = venue
   const ticketType = random.pick(hall.ticketTypes)
   return [{ pick: 'best', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
 }
 
 /** One to `most` standing places of one of the nights that are sold. */
-export function anyPlaces({ terminal, random }: Window, most: number): Wanted[] {
+export function anyPlaces({ terminal, random }: ChaosWindow, most: number): PlaceSelection[] {
   const nights = [venue, venue.second, venue.calledOff].filter(({ eventId }) => {
     const night = terminal.replica.state.inventories.get(eventId)
     return night?.event?.value.status === 'on-sale'
@@ -126,7 +126,7 @@ export function anyPlaces({ terminal, random }: Window, most: number): Wanted[] 
 }
 
 /** Seats, named or not, standing places, or both. */
-export function something(window: Window, most = 3): Wanted[] {
+export function something(window: ChaosWindow, most = 3): PlaceSelection[] {
   const kind = window.random.below(10)
   const places = kind < 6 ? [] : anyPlaces(window, most)
   const seats = kind < 2 ? bestTogether(window, most) : kind < 7 ? bestSeats(window, most) : []
@@ -135,7 +135,7 @@ export function something(window: Window, most = 3): Wanted[] {
 }
 
 /** The price of `wanted` according to this terminal's replica; the transaction checks it. */
-export function priceMinor({ terminal }: Window, wanted: readonly Wanted[]): number {
+export function priceMinor({ terminal }: ChaosWindow, wanted: readonly PlaceSelection[]): number {
   return wanted.reduce((sum, want) => {
     const type = terminal.replica.state.inventories.get(want.eventId)?.ticketTypes.get(want.ticketType)
     const price = type?.value.prices.find(({ priceType }) => priceType === want.priceType)?.priceMinor ?? 0

@@ -1,12 +1,12 @@
 import { salesOf, votersAt } from './raft'
-import type { Keeps } from './rules'
+import type { NodeRuleFilter } from './rules'
 import {
   type Disk,
   emptyDisk,
   type NodeName,
   newNote,
   nodeNames,
-  type State,
+  type NodeModelState,
   withNode,
   withNote,
 } from './state'
@@ -15,11 +15,11 @@ import {
  * A person continues the cluster from one node, and is told which sales that node lacks. The node starts together with
  * as many empty nodes as a majority needs.
  */
-export function goOnFrom(state: State, name: NodeName, keeps: Keeps): State | undefined {
+export function goOnFrom(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const { disk } = state.nodes[name]
   const voters = disk ? votersAt(disk, disk.committed) : []
   if (state.application !== 'asks' || !disk || !voters.includes(disk.member)) return undefined
-  const decided: State = {
+  const decided: NodeModelState = {
     ...state,
     ...told(state, disk),
     application: 'runs',
@@ -45,7 +45,7 @@ export function goOnFrom(state: State, name: NodeName, keeps: Keeps): State | un
 }
 
 /** What the page says: the sales that the tills' journals have, and this node has not. */
-function told({ confirmed, missing = [] }: State, { log }: Disk): Pick<State, 'confirmed' | 'missing'> {
+function told({ confirmed, missing = [] }: NodeModelState, { log }: Disk): Pick<NodeModelState, 'confirmed' | 'missing'> {
   const there = new Set(salesOf(log).map(({ id }) => id))
   const known = [...confirmed, ...missing]
   return {
@@ -55,7 +55,7 @@ function told({ confirmed, missing = [] }: State, { log }: Disk): Pick<State, 'c
 }
 
 /** Assigns the other nodes to `members`. Nodes whose noted id is in `members` keep it, and come first. */
-function othersOf(state: State, name: NodeName, members: readonly number[]): [NodeName, number][] {
+function othersOf(state: NodeModelState, name: NodeName, members: readonly number[]): [NodeName, number][] {
   const noted = (other: NodeName) => members.indexOf(state.notes[other]?.member ?? 0)
   const others = nodeNames.filter(other => other !== name)
   const known = others.filter(other => noted(other) >= 0)

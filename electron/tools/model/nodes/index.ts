@@ -1,14 +1,14 @@
-import type { Keeps, Model, Scenario as ModelScenario } from '../model'
+import type { RuleFilter, ProtocolModel, ProtocolScenario as ModelScenario } from '../model'
 import { createNumbering } from '../numbering'
-import type { World } from '../search'
+import type { StateSpace } from '../search'
 import { whatIsWrong } from './properties'
 import { rules } from './rules'
-import { beyondTheRules, type Scenario, scenarios } from './scenarios'
-import { firstState, type Left, nodeNames, type State } from './state'
+import { beyondTheRules, type NodeScenario, scenarios } from './scenarios'
+import { firstState, type NodeFaultBudget, nodeNames, type NodeModelState } from './state'
 import { stepsFrom } from './steps'
 
 /** How the nodes of the embedded cluster are started, replaced and given up: three nodes with logs and votes. */
-export const nodes: Model = {
+export const nodes: ProtocolModel = {
   title: 'The nodes',
   rules,
   scenarios: scenarios.map(asModelScenario),
@@ -16,11 +16,11 @@ export const nodes: Model = {
   limits: beyondTheRules.map(asModelScenario),
 }
 
-function asModelScenario(scenario: Scenario): ModelScenario {
+function asModelScenario(scenario: NodeScenario): ModelScenario {
   return { ...scenario, worldOf: (keeps, more = 0) => worldOf(scenario, keeps, more) }
 }
 
-function worldOf({ given = [], faults }: Scenario, keeps: Keeps, more: number): World<State> {
+function worldOf({ given = [], faults }: NodeScenario, keeps: RuleFilter, more: number): StateSpace<NodeModelState> {
   const {
     sales = 1,
     notes = 0,
@@ -34,7 +34,7 @@ function worldOf({ given = [], faults }: Scenario, keeps: Keeps, more: number): 
   // A copy that the notes cannot tell from the disk is the one fault that three nodes survive: see `beyondTheRules`.
   const further = unnotedCopies ? 0 : more
   const everyNode = Array.from({ length: further }, () => nodeNames).flat()
-  const left: Left = {
+  const left: NodeFaultBudget = {
     sales: sales + more,
     notes: notes + more,
     powerCuts: powerCuts + further,
@@ -53,14 +53,14 @@ function worldOf({ given = [], faults }: Scenario, keeps: Keeps, more: number): 
 }
 
 /** The state after the step that says this. */
-function after(state: State, says: string, keeps: Keeps): State {
+function after(state: NodeModelState, says: string, keeps: RuleFilter): NodeModelState {
   const steps = stepsFrom(state, keeps)
   const step = steps.find(each => each.says === says)
   if (!step) throw new Error(`“${says}” cannot happen. This can: ${steps.map(each => each.says).join('; ')}`)
   return step.after
 }
 
-function createNaming(): (state: State) => string {
+function createNaming(): (state: NodeModelState) => string {
   const part = createNumbering()
   const nameOf = (value: unknown): string =>
     typeof value === 'object' && value !== null ? `#${part(value, write)}` : `${value}`

@@ -1,13 +1,13 @@
 import { agreesAt, leadersDisk } from './raft'
-import type { Keeps } from './rules'
-import { type Disk, type NodeName, type Note, newNote, nodeNames, type State, withNote } from './state'
+import type { NodeRuleFilter } from './rules'
+import { type Disk, type NodeName, type ModelNodeNote, newNote, nodeNames, type NodeModelState, withNote } from './state'
 
 /*
  * What `cluster.json` says of the nodes, and what the application makes of it.
  */
 
 /** Whether a node has everything it ever confirmed, as far as its log and the notes can say. */
-export function isWhole({ nodes, notes }: State, name: NodeName, keeps: Keeps): boolean {
+export function isWhole({ nodes, notes }: NodeModelState, name: NodeName, keeps: NodeRuleFilter): boolean {
   const [{ disk }, note] = [nodes[name], notes[name]]
   if (!disk || disk.log.length === 0 || !note || note.isOut) return false
   if (keeps('memberCompared') && disk.member !== note.member) return false
@@ -15,14 +15,14 @@ export function isWhole({ nodes, notes }: State, name: NodeName, keeps: Keeps): 
 }
 
 /** Compares logs as raft does: a later term is ahead, whatever the length. */
-function comesAsFarAs({ log }: Disk, { reached }: Note, keeps: Keeps): boolean {
+function comesAsFarAs({ log }: Disk, { reached }: ModelNodeNote, keeps: NodeRuleFilter): boolean {
   const term = log.at(-1)?.term ?? 0
   if (!keeps('reachedTerm') || term === reached.term) return log.length >= reached.index
   return term > reached.term
 }
 
 /** Records how far each running node's log has come. */
-export function noteReached(state: State): State | undefined {
+export function noteReached(state: NodeModelState): NodeModelState | undefined {
   if (state.application !== 'runs' || !state.leader) return undefined
   const noted = nodeNames.reduce((next, name) => {
     const [{ disk, runs }, before] = [state.nodes[name], state.notes[name]]
@@ -36,7 +36,7 @@ export function noteReached(state: State): State | undefined {
 }
 
 /** How far a node's log is the same as what the leader has committed. */
-function committedOf(state: State, disk: Disk): number {
+function committedOf(state: NodeModelState, disk: Disk): number {
   const leaders = leadersDisk(state)
   let index = Math.min(disk.log.length, state.committed)
   while (leaders && index > 0 && !agreesAt(disk, leaders, index)) index--
@@ -44,7 +44,7 @@ function committedOf(state: State, disk: Disk): number {
 }
 
 /** Whether a copy lacks something that was committed when its node was noted. */
-function isOutdated(state: State, copy: NonNullable<State['copy']>): boolean {
+function isOutdated(state: NodeModelState, copy: NonNullable<NodeModelState['copy']>): boolean {
   const { disk, runs } = state.nodes[copy.of]
   if (copy.isOutdated || !disk || !runs) return copy.isOutdated
   return disk.member !== copy.disk.member || !agreesAt(disk, copy.disk, committedOf(state, disk))

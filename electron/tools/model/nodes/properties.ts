@@ -1,8 +1,8 @@
 import { canElect, isMember, leadersDisk, salesOf } from './raft'
-import { nodeNames, type State, withNode } from './state'
+import { nodeNames, type NodeModelState, withNode } from './state'
 
 /** The safety properties, the most serious first. The first violated property names the trace. */
-const properties: { wrong: string; violated(state: State): boolean }[] = [
+const properties: { wrong: string; violated(state: NodeModelState): boolean }[] = [
   {
     wrong: 'a lost sale: it was confirmed, and the node that leads does not have it',
     violated: state => state.missing === undefined && isSomeLost(state),
@@ -43,17 +43,17 @@ const properties: { wrong: string; violated(state: State): boolean }[] = [
   },
 ]
 
-export const whatIsWrong = (state: State): string | undefined =>
+export const whatIsWrong = (state: NodeModelState): string | undefined =>
   properties.find(({ violated }) => violated(state))?.wrong
 
-const isInLeader = (state: State, id: number) =>
+const isInLeader = (state: NodeModelState, id: number) =>
   salesOf(leadersDisk(state)?.log ?? []).some(sale => sale.id === id)
 
-const isSomeLost = (state: State) =>
+const isSomeLost = (state: NodeModelState) =>
   state.leader !== undefined && state.confirmed.some(({ id }) => !isInLeader(state, id))
 
 /** Whether the undamaged nodes could elect a leader. */
-function couldServe(state: State): boolean {
+function couldServe(state: NodeModelState): boolean {
   const sound = nodeNames.filter(name => !state.damaged.includes(name))
   return canElect(sound.reduce((next, name) => withNode(next, name, { runs: true }), state))
 }

@@ -1,4 +1,4 @@
-import { type Disk, type Entry, type NodeName, nodeNames, type Sale, type State, withNode } from './state'
+import { type Disk, type RaftLogEntry, type NodeName, nodeNames, type NodeModelSale, type NodeModelState, withNode } from './state'
 
 /*
  * What the model needs of raft: a leader's log, which the others take over, and elections.
@@ -8,19 +8,19 @@ import { type Disk, type Entry, type NodeName, nodeNames, type Sale, type State,
 export const votersAt = ({ log }: Disk, committed: number): readonly number[] =>
   log.slice(0, committed).findLast(({ voters }) => voters)?.voters ?? []
 
-export const salesOf = (log: readonly Entry[]): Sale[] => log.flatMap(({ sale }) => sale ?? [])
+export const salesOf = (log: readonly RaftLogEntry[]): NodeModelSale[] => log.flatMap(({ sale }) => sale ?? [])
 
 /** The disk of the node that leads. */
-export const leadersDisk = ({ leader, nodes }: State): Disk | undefined => leader && nodes[leader].disk
+export const leadersDisk = ({ leader, nodes }: NodeModelState): Disk | undefined => leader && nodes[leader].disk
 
 /** Whether the leader can confirm writes: a majority has an entry of its term. */
-export const isServing = (state: State): boolean => {
+export const isServing = (state: NodeModelState): boolean => {
   const disk = leadersDisk(state)
   return disk !== undefined && disk.log[state.committed - 1]?.term === disk.term
 }
 
 /** The leader appends an entry, and stores its commit index with it. */
-export function append(state: State, entry: Omit<Entry, 'term'>): State {
+export function append(state: NodeModelState, entry: Omit<RaftLogEntry, 'term'>): NodeModelState {
   const { leader, committed } = state
   const disk = leadersDisk(state)
   if (!leader || !disk) return state
@@ -29,7 +29,7 @@ export function append(state: State, entry: Omit<Entry, 'term'>): State {
 }
 
 /** A node copies the leader's log, and drops any entries that the leader does not have. */
-export function follow(state: State, name: NodeName): State | undefined {
+export function follow(state: NodeModelState, name: NodeName): NodeModelState | undefined {
   const [disk, leaders] = [state.nodes[name].disk, leadersDisk(state)]
   if (!state.leader || !leaders || !disk || name === state.leader) return undefined
   if (!isMember(state, name, disk)) return undefined
@@ -48,7 +48,7 @@ export function follow(state: State, name: NodeName): State | undefined {
 }
 
 /** Only current members get messages from the cluster. */
-export const isMember = ({ voters, notes }: State, name: NodeName, { member }: Disk): boolean =>
+export const isMember = ({ voters, notes }: NodeModelState, name: NodeName, { member }: Disk): boolean =>
   voters.includes(member) || notes[name]?.member === member
 
 /** Two logs with the same term at the same index are identical up to that index. */
@@ -56,7 +56,7 @@ export const agreesAt = (one: Disk, other: Disk, index: number) =>
   one.log[index - 1]?.term === other.log[index - 1]?.term
 
 /** Commits the entries that a majority of voters have on disk, once they include an entry of the leader's term. */
-function confirm(state: State): State {
+function confirm(state: NodeModelState): NodeModelState {
   const leaders = leadersDisk(state)
   if (!leaders) return state
   const disks = nodeNames.flatMap(name => (state.nodes[name].runs ? (state.nodes[name].disk ?? []) : []))
@@ -68,7 +68,7 @@ function confirm(state: State): State {
     if (leaders.log[index - 1]?.term === leaders.term) committed = index
   }
   if (committed === state.committed) return state
-  const isKnown = ({ id }: Sale) =>
+  const isKnown = ({ id }: NodeModelSale) =>
     [...state.confirmed, ...(state.missing ?? [])].some(sale => sale.id === id)
   const sales = salesOf(leaders.log.slice(0, committed)).filter(sale => !isKnown(sale))
   return {
@@ -80,7 +80,7 @@ function confirm(state: State): State {
 }
 
 /** Elects `candidate` with the votes of `supporters`, if they make a majority and no supporter's log is ahead. */
-export function elect(state: State, candidate: NodeName, supporters: readonly NodeName[]): State | undefined {
+export function elect(state: NodeModelState, candidate: NodeName, supporters: readonly NodeName[]): NodeModelState | undefined {
   const own = state.nodes[candidate].disk
   const electorate = own ? votersAt(own, own.committed) : []
   const voting = [candidate, ...supporters]
@@ -98,7 +98,7 @@ export function elect(state: State, candidate: NodeName, supporters: readonly No
 }
 
 /** Whether the nodes that run can agree on a leader. */
-export const canElect = (state: State): boolean =>
+export const canElect = (state: NodeModelState): boolean =>
   nodeNames.some(name => partiesOf(name).some(supporters => elect(state, name, supporters)))
 
 /** The supporters that a candidate may win with: none, or one other node, which makes a majority of three. */

@@ -1,14 +1,14 @@
 import { isWhole } from './notes'
 import { append, isServing, leadersDisk, votersAt } from './raft'
-import type { Keeps } from './rules'
-import { emptyDisk, type NodeName, newNote, type State, withNode, withNote } from './state'
+import type { NodeRuleFilter } from './rules'
+import { emptyDisk, type NodeName, newNote, type NodeModelState, withNode, withNote } from './state'
 
 /*
  * How a node that is not whole comes back, once the others serve.
  */
 
 /** Removes the node from the cluster's members. */
-export function removeMember(state: State, name: NodeName, keeps: Keeps): State | undefined {
+export function removeMember(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const member = memberOf(state, name)
   if (!keeps('newMember') || !isReplaced(state, name, keeps) || !state.voters.includes(member))
     return undefined
@@ -16,7 +16,7 @@ export function removeMember(state: State, name: NodeName, keeps: Keeps): State 
 }
 
 /** The node comes back empty, as a new member without a vote. */
-export function comeBack(state: State, name: NodeName, keeps: Keeps): State | undefined {
+export function comeBack(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const member = memberOf(state, name)
   if (!isReplaced(state, name, keeps)) return undefined
   if (!keeps('newMember')) return withNode(state, name, { runs: true, disk: emptyDisk(member) })
@@ -31,7 +31,7 @@ export function comeBack(state: State, name: NodeName, keeps: Keeps): State | un
 }
 
 /** A node that has caught up gets its vote. The application records that in its notes first. */
-export function getVote(state: State, name: NodeName, keeps: Keeps): State | undefined {
+export function getVote(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const [{ disk }, note, leaders] = [state.nodes[name], state.notes[name], leadersDisk(state)]
   if (!disk || !note || !leaders || state.voters.includes(disk.member) || !isSettled(state)) return undefined
   if (disk.member !== note.member) return undefined
@@ -40,13 +40,13 @@ export function getVote(state: State, name: NodeName, keeps: Keeps): State | und
   return append(noted, { voters: [...state.voters, disk.member] })
 }
 
-const memberOf = ({ notes }: State, name: NodeName) => notes[name]?.member ?? 0
+const memberOf = ({ notes }: NodeModelState, name: NodeName) => notes[name]?.member ?? 0
 
-const isReplaced = (state: State, name: NodeName, keeps: Keeps) =>
+const isReplaced = (state: NodeModelState, name: NodeName, keeps: NodeRuleFilter) =>
   !state.nodes[name].runs && state.notes[name] && !isWhole(state, name, keeps) && isSettled(state)
 
 /** Whether the last membership change is committed; only then may the voters change again. */
-function isSettled(state: State): boolean {
+function isSettled(state: NodeModelState): boolean {
   const leaders = leadersDisk(state)
   if (!leaders || !isServing(state)) return false
   return votersAt(leaders, state.committed) === votersAt(leaders, leaders.log.length)

@@ -1,4 +1,4 @@
-import type { Keeps as AnyKeeps } from '../model'
+import type { RuleFilter as AnyKeeps } from '../model'
 
 /** The rules by which the application starts its cluster's nodes. `scenarios.ts` shows what goes wrong without each. */
 export const rules = {
@@ -26,5 +26,5 @@ export const rules = {
   revisionsSkipped: 'with the choice, the cluster leaves out revisions that may have been given',
 } as const
 
-export type RuleName = keyof typeof rules
-export type Keeps = AnyKeeps<RuleName>
+export type NodeRuleName = keyof typeof rules
+export type NodeRuleFilter = AnyKeeps<NodeRuleName>

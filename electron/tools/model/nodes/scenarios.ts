@@ -1,17 +1,17 @@
-import type { RuleName } from './rules'
-import type { Left } from './state'
+import type { NodeRuleName } from './rules'
+import type { NodeFaultBudget } from './state'
 
 /** What may happen to the nodes of a cluster. */
-export interface Scenario {
+export interface NodeScenario {
   title: string
-  needs: readonly RuleName[]
+  needs: readonly NodeRuleName[]
   /** What has happened before, in the words of the steps. */
   given?: readonly string[]
   /** What may happen from then on. Default: one sale and no fault. */
-  faults: Partial<Left>
+  faults: Partial<NodeFaultBudget>
 }
 
-export const scenarios: readonly Scenario[] = [
+export const scenarios: readonly NodeScenario[] = [
   {
     title: 'the power is cut, and a disk is lost',
     needs: ['majorityEnough'],
@@ -124,7 +124,7 @@ export const scenarios: readonly Scenario[] = [
 ]
 
 /** A node with a copy newer than the notes looks whole. If the only other node with a sale then fails, no rule can know of that sale. */
-export const beyondTheRules: readonly Scenario[] = [
+export const beyondTheRules: readonly NodeScenario[] = [
   {
     title: 'a disk is put back as it was a moment ago, and another one is lost',
     needs: [],

@@ -7,15 +7,15 @@ export const nodeNames = ['node-1', 'node-2', 'node-3'] as const
 export type NodeName = (typeof nodeNames)[number]
 
 /** An entry of a node's log. A new leader first writes an entry that has only its term. */
-export interface Entry {
+export interface RaftLogEntry {
   term: number
-  sale?: Sale
+  sale?: NodeModelSale
   /** From here on these members vote. */
   voters?: readonly number[]
 }
 
 /** A sale, and the revision the cluster gave it. */
-export interface Sale {
+export interface NodeModelSale {
   id: number
   revision: number
 }
@@ -26,19 +26,19 @@ export interface Disk {
   member: number
   /** The last term it voted in. */
   term: number
-  log: readonly Entry[]
+  log: readonly RaftLogEntry[]
   /** The node's commit index when it last wrote to its log. */
   committed: number
 }
 
-export interface Node {
+export interface ModelNode {
   /** Undefined where its data is gone. */
   disk: Disk | undefined
   runs: boolean
 }
 
 /** What `cluster.json` says of a node. */
-export interface Note {
+export interface ModelNodeNote {
   member: number
   votes: boolean
   /** A person went on without it: it has to come back as a new member. */
@@ -47,8 +47,8 @@ export interface Note {
   reached: { index: number; term: number }
 }
 
-export interface State {
-  nodes: Readonly<Record<NodeName, Node>>
+export interface NodeModelState {
+  nodes: Readonly<Record<NodeName, ModelNode>>
   /** The application that starts the nodes; it `asks` where a person has to decide. */
   application: 'off' | 'runs' | 'asks'
   /** The application started nodes that can never agree on a leader. */
@@ -58,7 +58,7 @@ export interface State {
   committed: number
   /** The members that vote, as was last committed. */
   voters: readonly number[]
-  notes: Readonly<Record<NodeName, Note | undefined>>
+  notes: Readonly<Record<NodeName, ModelNodeNote | undefined>>
   /** An older copy of a node's disk, and whether it lacks something that was committed when the nodes were noted. */
   copy: { of: NodeName; disk: Disk; isOutdated: boolean } | undefined
   lastMember: number
@@ -70,19 +70,19 @@ export interface State {
   // Bookkeeping for the properties.
 
   /** Every confirmed sale, except those reported to a person as missing. */
-  confirmed: readonly Sale[]
+  confirmed: readonly NodeModelSale[]
   /** The sales reported to a person as missing; undefined if nobody had to decide. */
-  missing: readonly Sale[] | undefined
+  missing: readonly NodeModelSale[] | undefined
   /** The nodes whose disk was lost or rolled back, until they have caught up. */
   damaged: readonly NodeName[]
   /** The last term that each member voted in, if its disk has lost that vote. */
   forgotten: Readonly<Record<number, number>>
   votedTwice: boolean
-  left: Left
+  left: NodeFaultBudget
 }
 
 /** What may still happen: how often, or to which nodes. */
-export interface Left {
+export interface NodeFaultBudget {
   sales: number
   /** How often the application may still record the nodes' progress. */
   notes: number
@@ -96,12 +96,12 @@ export interface Left {
   unnotedCopies: boolean
 }
 
-export const withNode = (state: State, name: NodeName, change: Partial<Node>): State => ({
+export const withNode = (state: NodeModelState, name: NodeName, change: Partial<ModelNode>): NodeModelState => ({
   ...state,
   nodes: { ...state.nodes, [name]: { ...state.nodes[name], ...change } },
 })
 
-export const withNote = (state: State, name: NodeName, note: Note | undefined): State => ({
+export const withNote = (state: NodeModelState, name: NodeName, note: ModelNodeNote | undefined): NodeModelState => ({
   ...state,
   notes: { ...state.notes, [name]: note },
 })
@@ -109,18 +109,18 @@ export const withNote = (state: State, name: NodeName, note: Note | undefined): 
 export const emptyDisk = (member: number): Disk => ({ member, term: 0, log: [], committed: 0 })
 
 /** What is noted of a member before it has written anything. */
-export const newNote = (member: number, votes = true): Note => ({
+export const newNote = (member: number, votes = true): ModelNodeNote => ({
   member,
   votes,
   reached: { index: 0, term: 0 },
 })
 
 /** What the log of every node begins with. */
-export const foundingLog: readonly Entry[] = [{ term: 1, voters: [1, 2, 3] }]
+export const foundingLog: readonly RaftLogEntry[] = [{ term: 1, voters: [1, 2, 3] }]
 
 /** A cluster of three that has just begun: node-1 leads, and nothing is sold. */
-export function firstState(left: Left, noted: boolean): State {
-  const nodeOf = (member: number): Node => ({
+export function firstState(left: NodeFaultBudget, noted: boolean): NodeModelState {
+  const nodeOf = (member: number): ModelNode => ({
     disk: { member, term: 1, log: foundingLog, committed: 1 },
     runs: true,
   })

@@ -1,16 +1,16 @@
-import type { Step } from '../search'
+import type { ModelStep } from '../search'
 import { goOnFrom } from './deciding'
 import { noteReached } from './notes'
 import { append, elect, follow, leadersDisk, partiesOf, salesOf } from './raft'
 import { comeBack, getVote, removeMember } from './replacing'
-import type { Keeps } from './rules'
+import type { NodeRuleFilter } from './rules'
 import { endNode, isAmongFirst, startAll, startApplication, startNode } from './starting'
-import { type Disk, type Left, type NodeName, nodeNames, type State, withNode } from './state'
+import { type Disk, type NodeFaultBudget, type NodeName, nodeNames, type NodeModelState, withNode } from './state'
 
 /** Everything that can happen next. */
-export function stepsFrom(state: State, keeps: Keeps): Step<State>[] {
-  const steps: Step<State>[] = []
-  const add: Add = (says, after) => {
+export function stepsFrom(state: NodeModelState, keeps: NodeRuleFilter): ModelStep<NodeModelState>[] {
+  const steps: ModelStep<NodeModelState>[] = []
+  const add: AddNodeStep = (says, after) => {
     if (after) steps.push({ says, after })
   }
   for (const name of nodeNames) {
@@ -32,27 +32,27 @@ export function stepsFrom(state: State, keeps: Keeps): Step<State>[] {
   return steps
 }
 
-type Add = (says: string, after: State | undefined) => void
+type AddNodeStep = (says: string, after: NodeModelState | undefined) => void
 
-const spent = (state: State, change: Partial<Left>): State => ({
+const spent = (state: NodeModelState, change: Partial<NodeFaultBudget>): NodeModelState => ({
   ...state,
   left: { ...state.left, ...change },
 })
 
 /** Uses up one fault of this kind for the node; undefined if none is left. */
-function hit(state: State, fault: 'deaths' | 'lostDisks' | 'olderCopies', name: NodeName): State | undefined {
+function hit(state: NodeModelState, fault: 'deaths' | 'lostDisks' | 'olderCopies', name: NodeName): NodeModelState | undefined {
   const at = state.left[fault].indexOf(name)
   return at < 0 ? undefined : spent(state, { [fault]: state.left[fault].toSpliced(at, 1) })
 }
 
-function sell(state: State): [string, State] {
+function sell(state: NodeModelState): [string, NodeModelState] {
   const id = state.sold + 1
   const revision = state.skipped + salesOf(leadersDisk(state)?.log ?? []).length + 1
   const paid = { ...spent(state, { sales: state.left.sales - 1 }), sold: id }
   return [`${state.leader} writes sale ${id}`, append(paid, { sale: { id, revision } })]
 }
 
-function stepsOfRunning(state: State, name: NodeName, keeps: Keeps, add: Add) {
+function stepsOfRunning(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter, add: AddNodeStep) {
   add(`${name} writes what ${state.leader} has`, follow(state, name))
   if (!state.leader) {
     for (const supporters of partiesOf(name))
@@ -64,7 +64,7 @@ function stepsOfRunning(state: State, name: NodeName, keeps: Keeps, add: Add) {
   copied(state, name, add)
 }
 
-function stepsOfEnded(state: State, name: NodeName, keeps: Keeps, add: Add) {
+function stepsOfEnded(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter, add: AddNodeStep) {
   if (isAmongFirst(state, name, keeps)) add(`${name} is started`, startNode(state, name, keeps))
   add(`${name} is removed from the cluster`, removeMember(state, name, keeps))
   add(`${name} comes back empty`, comeBack(state, name, keeps))
@@ -79,14 +79,14 @@ function stepsOfEnded(state: State, name: NodeName, keeps: Keeps, add: Add) {
   copied(state, name, add)
 }
 
-function copied(state: State, name: NodeName, add: Add) {
+function copied(state: NodeModelState, name: NodeName, add: AddNodeStep) {
   const [{ disk }, copying] = [state.nodes[name], hit(state, 'olderCopies', name)]
   if (disk && copying)
     add(`${name}'s disk is copied`, { ...copying, copy: { of: name, disk, isOutdated: false } })
 }
 
 /** All eligible nodes start together, except that one node may be late. */
-function stepsOfStart(state: State, keeps: Keeps, add: Add) {
+function stepsOfStart(state: NodeModelState, keeps: NodeRuleFilter, add: AddNodeStep) {
   const begun = startApplication(state, keeps)
   if (begun.application === 'asks') return add('the application starts, and asks a person', begun)
   const startable = nodeNames.filter(
@@ -102,9 +102,9 @@ function stepsOfStart(state: State, keeps: Keeps, add: Add) {
   }
 }
 
-const powerCut = (state: State): State => ({ ...nodeNames.reduce(endNode, state), application: 'off' })
+const powerCut = (state: NodeModelState): NodeModelState => ({ ...nodeNames.reduce(endNode, state), application: 'off' })
 
-function damaged(state: State, name: NodeName, disk: Disk | undefined): State {
+function damaged(state: NodeModelState, name: NodeName, disk: Disk | undefined): NodeModelState {
   const { member = 0, term = 0 } = state.nodes[name].disk ?? {}
   return {
     ...withNode(state, name, { disk }),

@@ -1,19 +1,19 @@
 import { carryOut, endLease } from './etcd'
-import type { Keeps } from './rules'
+import type { SellingRuleFilter } from './rules'
 import {
-  type Basket,
+  type ModelBasket,
   idOf,
   key,
-  type Matter,
-  type Message,
-  type Order,
-  type Purpose,
+  type ModelSubject,
+  type ModelMessage,
+  type ModelOrder,
+  type MessagePurpose,
   read,
   revisionOf,
-  type State,
+  type SellingModelState,
   type TerminalName,
-  type Till,
-  type Word,
+  type ModelTill,
+  type ModelOutcome,
   withTill,
 } from './state'
 
@@ -23,7 +23,7 @@ import {
  */
 
 /** The message is carried out or refused, and the answer arrives. */
-export function answered(state: State, by: TerminalName, keeps: Keeps): State | undefined {
+export function answered(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState | undefined {
   const message = state.tills[by].waiting
   if (!message) return undefined
   const result = carryOut(state, message.txn)
@@ -43,13 +43,13 @@ export function answered(state: State, by: TerminalName, keeps: Keeps): State | 
   }
 }
 
-type For<S extends Purpose['step']> = Extract<Purpose, { step: S }>
+type For<S extends MessagePurpose['step']> = Extract<MessagePurpose, { step: S }>
 
 function basketAnswered(
-  state: State,
+  state: SellingModelState,
   by: TerminalName,
-  how: { purpose: For<'basket'>; succeeded: boolean; keeps: Keeps },
-): State {
+  how: { purpose: For<'basket'>; succeeded: boolean; keeps: SellingRuleFilter },
+): SellingModelState {
   const { after, opens } = how.purpose
   if (how.succeeded) {
     if (!after) return letGo(state, by, how.keeps)
@@ -63,7 +63,7 @@ function basketAnswered(
  * Tells the cashier that the basket's places are free. A doubtful lease is revoked first. Releasing and revoking are
  * one step here, because the revocation undoes anything in between and the cashier has had no answer yet.
  */
-function letGo(state: State, by: TerminalName, keeps: Keeps): State {
+function letGo(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState {
   const { basket, dropped } = state.tills[by]
   if (!basket) return state
   const isOutcomeUnknown = dropped.includes(basket.lease) && state.leases.includes(basket.lease)
@@ -72,7 +72,7 @@ function letGo(state: State, by: TerminalName, keeps: Keeps): State {
 }
 
 /** After a refused change the terminal adopts the stored basket, but keeps the lease that it remembers. */
-function asStored(state: State, basket: Basket): Basket | undefined {
+function asStored(state: SellingModelState, basket: ModelBasket): ModelBasket | undefined {
   const name = key.basket(basket.id)
   const stored = read(state, 'basket', name)
   if (!stored) return undefined
@@ -81,10 +81,10 @@ function asStored(state: State, basket: Basket): Basket | undefined {
 }
 
 function saleAnswered(
-  state: State,
+  state: SellingModelState,
   by: TerminalName,
-  how: { message: Message; purpose: For<'sale'>; succeeded: boolean; keeps: Keeps },
-): State {
+  how: { message: ModelMessage; purpose: For<'sale'>; succeeded: boolean; keeps: SellingRuleFilter },
+): SellingModelState {
   const { message, purpose, succeeded, keeps } = how
   const { matter, asked, asksDevice, next } = purpose
   const till = state.tills[by]
@@ -110,10 +110,10 @@ function saleAnswered(
 }
 
 function operationAnswered(
-  state: State,
+  state: SellingModelState,
   by: TerminalName,
-  how: { purpose: For<'operation'>; succeeded: boolean; keeps: Keeps },
-): State {
+  how: { purpose: For<'operation'>; succeeded: boolean; keeps: SellingRuleFilter },
+): SellingModelState {
   const { purpose, succeeded, keeps } = how
   const { matter, refunds, next } = purpose
   if (!succeeded) return toldAsItIs(state, by, matter, keeps)
@@ -124,7 +124,7 @@ function operationAnswered(
 }
 
 /** Reports the outcome that the stored order shows, once no copy of the message can be carried out any more. */
-export function toldAsItIs(state: State, by: TerminalName, matter: Matter, keeps: Keeps): State {
+export function toldAsItIs(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
   const order = read(state, 'order', key.order(matter.order))
   if (!matter.operation) {
     return order && order.status !== 'abandoned'
@@ -136,25 +136,25 @@ export function toldAsItIs(state: State, by: TerminalName, matter: Matter, keeps
     : told(state, by, matter.operation, 'not done')
 }
 
-const isDone = (order: Order | undefined, operation: string, keeps: Keeps) =>
+const isDone = (order: ModelOrder | undefined, operation: string, keeps: SellingRuleFilter) =>
   keeps('doneById')
     ? order?.operations.includes(operation)
     : order?.status === (operation.includes('collect') ? 'sold' : 'released')
 
-const withDeviceAsked = (state: State, order: string, lines: readonly number[]): State => ({
+const withDeviceAsked = (state: SellingModelState, order: string, lines: readonly number[]): SellingModelState => ({
   ...state,
   device: { ...state.device, [order]: 'asked' },
   charged: { ...state.charged, [order]: { keeper: key.order(order), lines } },
 })
 
-function made(state: State, by: TerminalName, matter: Matter, seats: readonly number[]): State {
+function made(state: SellingModelState, by: TerminalName, matter: ModelSubject, seats: readonly number[]): SellingModelState {
   const { toldSeats } = state.tills[by]
   return withTill(told(state, by, idOf(matter), 'made'), by, {
     toldSeats: { ...toldSeats, [matter.order]: seats },
   })
 }
 
-function done(state: State, by: TerminalName, matter: Matter, refunds: boolean): State {
+function done(state: SellingModelState, by: TerminalName, matter: ModelSubject, refunds: boolean): SellingModelState {
   const after = told(state, by, idOf(matter), 'done')
   if (!refunds || state.tills[by].told[idOf(matter)] === 'done') return after
   const back = (state.handedBack[matter.order] ?? 0) + 1
@@ -162,9 +162,9 @@ function done(state: State, by: TerminalName, matter: Matter, refunds: boolean):
 }
 
 /** Tells the cashier the outcome, and closes the matter in memory and in the journal. */
-export function told(state: State, by: TerminalName, id: string, word: Word): State {
+export function told(state: SellingModelState, by: TerminalName, id: string, word: ModelOutcome): SellingModelState {
   const till = state.tills[by]
-  const others = (matters: readonly Matter[]) => matters.filter(matter => idOf(matter) !== id)
+  const others = (matters: readonly ModelSubject[]) => matters.filter(matter => idOf(matter) !== id)
   return withTill(state, by, {
     told: { ...till.told, [id]: word },
     unsettled: others(till.unsettled),
@@ -174,17 +174,17 @@ export function told(state: State, by: TerminalName, id: string, word: Word): St
 }
 
 /** A basket that became an order is not remembered. */
-function withoutBasketOf(state: State, by: TerminalName): State {
+function withoutBasketOf(state: SellingModelState, by: TerminalName): SellingModelState {
   const { basket } = state.tills[by]
   return withTill(state, by, { basket: basket && asStored(state, basket) })
 }
 
 /** The wait is over without an answer. The copy may still be carried out, at any time. */
-export function unanswered(state: State, by: TerminalName, keeps: Keeps): State | undefined {
+export function unanswered(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState | undefined {
   const till = state.tills[by]
   const message = till.waiting
   if (!message) return undefined
-  const lost: State = {
+  const lost: SellingModelState = {
     ...withTill(state, by, { waiting: undefined, unanswered: message }),
     late: [...state.late, message],
   }
@@ -196,15 +196,15 @@ export function unanswered(state: State, by: TerminalName, keeps: Keeps): State 
 }
 
 function basketUnanswered(
-  state: State,
+  state: SellingModelState,
   by: TerminalName,
   { after, opens }: For<'basket'>,
-  keeps: Keeps,
-): State {
+  keeps: SellingRuleFilter,
+): SellingModelState {
   const { basket, lease, dropped } = state.tills[by]
   const outcomeUnknown = (opens ? after : basket)?.lease ?? 0
   // Only an opening is sent again; any other change is fenced.
-  const change: Partial<Till> = opens ? {} : { unanswered: undefined }
+  const change: Partial<ModelTill> = opens ? {} : { unanswered: undefined }
   // A basket id whose opening is in doubt is not reused; a late copy's keys are deleted with its lease.
   if (basket && !opens) change.basket = { ...basket, outcomeUnknown: true }
   if (keeps('doubtfulLeaseDropped')) {

@@ -1,26 +1,26 @@
-import type { Model, Scenario as ModelScenario } from '../model'
-import type { World } from '../search'
+import type { ProtocolModel, ProtocolScenario as ModelScenario } from '../model'
+import type { StateSpace } from '../search'
 import { createNaming } from './normal-form'
 import { whatIsWrong } from './properties'
-import { type Keeps, rules } from './rules'
-import { type Scenario, scenarios, wholeDay } from './scenarios'
-import { firstState, type State } from './state'
+import { type SellingRuleFilter, rules } from './rules'
+import { type SellingScenario, scenarios, wholeDay } from './scenarios'
+import { firstState, type SellingModelState } from './state'
 import { stepsFrom } from './steps'
 
 /** What tills do with one etcd: two tills, three seats, messages that get lost. */
-export const selling: Model = {
+export const selling: ProtocolModel = {
   title: 'Selling',
   rules,
   scenarios: scenarios.map(asModelScenario),
   walks: [asModelScenario(wholeDay)],
 }
 
-function asModelScenario(scenario: Scenario): ModelScenario {
+function asModelScenario(scenario: SellingScenario): ModelScenario {
   const { title, needs } = scenario
   return { title, needs, worldOf: (keeps, more = 0) => worldOf(scenario, keeps, more) }
 }
 
-function worldOf({ requests, faults = {}, given = {} }: Scenario, keeps: Keeps, more: number): World<State> {
+function worldOf({ requests, faults = {}, given = {} }: SellingScenario, keeps: SellingRuleFilter, more: number): StateSpace<SellingModelState> {
   const { silences = 0, resends = 0, leaseEnds = 0, crashes = 0 } = faults
   const left = {
     requests: requests.map(() => 1),

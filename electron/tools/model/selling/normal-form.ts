@@ -1,12 +1,12 @@
 import { createNumbering } from '../numbering'
 import { isDead } from './etcd'
-import { type Basket, key, type Message, type State, type Till, terminalNames } from './state'
+import { type ModelBasket, key, type ModelMessage, type SellingModelState, type ModelTill, terminalNames } from './state'
 
 /**
  * Merges states that differ only in unobservable ways: the numbers of a key's revisions (only equality matters), and
  * copies that can never be carried out. Unchanged parts remain the same objects.
  */
-export function normalForm(state: State): State {
+export function normalForm(state: SellingModelState): SellingModelState {
   const late = state.late.some(message => isDead(state, message))
     ? state.late.filter(message => !isDead(state, message))
     : state.late
@@ -24,7 +24,7 @@ export function normalForm(state: State): State {
 }
 
 /** Removes ended leases from a till, and a message that it cannot resend within the bounds. */
-function forgetting(till: Till, { leases, left }: State): Till {
+function forgetting(till: ModelTill, { leases, left }: SellingModelState): ModelTill {
   const hasEnded = (lease: number) => lease !== 0 && !leases.includes(lease)
   const isResent = till.unanswered !== undefined && left.resends > 0
   if (!hasEnded(till.lease) && !till.dropped.some(hasEnded) && isResent === (till.unanswered !== undefined))
@@ -38,7 +38,7 @@ function forgetting(till: Till, { leases, left }: State): Till {
 }
 
 /** The revisions of each key that anything still mentions, the oldest first. */
-function ranksOf(state: State): Map<string, number[]> {
+function ranksOf(state: SellingModelState): Map<string, number[]> {
   const ranks = new Map<string, number[]>()
   const note = (name: string, revision: number | 'present') => {
     if (revision === 0 || revision === 'present') return
@@ -46,7 +46,7 @@ function ranksOf(state: State): Map<string, number[]> {
     if (!rank) ranks.set(name, [revision])
     else if (!rank.includes(revision)) rank.push(revision)
   }
-  const noteMessage = (message: Message | undefined) => {
+  const noteMessage = (message: ModelMessage | undefined) => {
     for (const { key: name, revision } of message?.txn.compare ?? []) note(name, revision)
   }
   for (const name in state.keys) note(name, state.keys[name]?.revision ?? 0)
@@ -69,8 +69,8 @@ function same<T>(items: readonly T[], change: (item: T) => T): readonly T[] {
   return changed.some((item, n) => item !== items[n]) ? changed : items
 }
 
-function keysAt(keys: State['keys'], now: Now): State['keys'] {
-  let changed: Record<string, State['keys'][string]> | undefined
+function keysAt(keys: SellingModelState['keys'], now: Now): SellingModelState['keys'] {
+  let changed: Record<string, SellingModelState['keys'][string]> | undefined
   for (const name in keys) {
     const entry = keys[name]
     if (!entry || now(name, entry.revision) === entry.revision) continue
@@ -80,7 +80,7 @@ function keysAt(keys: State['keys'], now: Now): State['keys'] {
   return changed ?? keys
 }
 
-function messageAt(message: Message, now: Now): Message {
+function messageAt(message: ModelMessage, now: Now): ModelMessage {
   const compare = same(message.txn.compare, item => {
     if (item.revision === 'present') return item
     const revision = now(item.key, item.revision)
@@ -89,7 +89,7 @@ function messageAt(message: Message, now: Now): Message {
   return compare === message.txn.compare ? message : { ...message, txn: { ...message.txn, compare } }
 }
 
-function tillAt(till: Till, now: Now): Till {
+function tillAt(till: ModelTill, now: Now): ModelTill {
   const waiting = till.waiting && messageAt(till.waiting, now)
   const unanswered = till.unanswered && messageAt(till.unanswered, now)
   const basket = till.basket && basketAt(till.basket, now)
@@ -97,29 +97,29 @@ function tillAt(till: Till, now: Now): Till {
   return isSame ? till : { ...till, waiting, unanswered, basket }
 }
 
-function basketAt(basket: Basket, now: Now): Basket {
+function basketAt(basket: ModelBasket, now: Now): ModelBasket {
   const revision = now(key.basket(basket.id), basket.revision)
   return revision === basket.revision ? basket : { ...basket, revision }
 }
 
 /** Gives each state a short name: equal states have equal names, different ones different. */
-export function createNaming(): (state: State) => string {
+export function createNaming(): (state: SellingModelState) => string {
   const part = createNumbering()
   const record = (values: Readonly<Record<string, unknown>>) =>
     JSON.stringify(Object.entries(values).sort(([a], [b]) => (a < b ? -1 : 1)))
-  const keys = (all: State['keys']) =>
+  const keys = (all: SellingModelState['keys']) =>
     Object.keys(all)
       .sort()
       .map(name => `${name}=${part(all[name])}`)
       .join()
-  const till = (all: Till) => {
+  const till = (all: ModelTill) => {
     const { status, opened, lease, dropped, basket, waiting, unanswered, unsettled, journal } = all
     return [
       ...[status, opened, lease, dropped.join('+'), part(basket), part(waiting), part(unanswered)],
       ...[part(unsettled), part(journal), part(all.told, record), part(all.toldSeats, record)],
     ].join()
   }
-  const late = (messages: readonly Message[]) => `late ${messages.map(message => part(message)).sort()}`
+  const late = (messages: readonly ModelMessage[]) => `late ${messages.map(message => part(message)).sort()}`
   return state => {
     const { tills, leases, lastLease, promiseBroken, past, device, charged, handedBack } = state
     return [

@@ -1,12 +1,12 @@
 import { cardsOf } from './requests/orders'
-import { key, liveOrders, type Order, read, type State, terminalNames, timedBlock } from './state'
+import { key, liveOrders, type ModelOrder, read, type SellingModelState, terminalNames, timedBlock } from './state'
 
 type LiveOrders = ReturnType<typeof liveOrders>
 
 /** A safety property, checked after each step. `orders` are the live orders after the step. */
 interface Property {
   wrong: string
-  violated(after: State, before: State, orders: LiveOrders): boolean
+  violated(after: SellingModelState, before: SellingModelState, orders: LiveOrders): boolean
 }
 
 /** The worst first: the first that is violated names the trace. */
@@ -135,20 +135,20 @@ const properties: Property[] = [
 ]
 
 /** What went wrong in the step from `before` to `after`, if anything did. */
-export function whatIsWrong(after: State, before: State): string | undefined {
+export function whatIsWrong(after: SellingModelState, before: SellingModelState): string | undefined {
   const orders = liveOrders(after)
   return properties.find(({ violated }) => violated(after, before, orders))?.wrong
 }
 
-const orderOf = (state: State, id: string) => read(state, 'order', key.order(id))
-const ownerOf = (state: State, slot: number) => read(state, 'claim', key.claim(slot))?.owner
+const orderOf = (state: SellingModelState, id: string) => read(state, 'order', key.order(id))
+const ownerOf = (state: SellingModelState, slot: number) => read(state, 'claim', key.claim(slot))?.owner
 
-function isWithoutSeat(state: State, id: string, order: Order): boolean {
+function isWithoutSeat(state: SellingModelState, id: string, order: ModelOrder): boolean {
   const isLost = order.lines.some(slot => ownerOf(state, slot) !== key.order(id))
   return isLost || order.lines.length + order.refunded.length < order.tickets
 }
 
-function isChargedInVain(state: State, id: string): boolean {
+function isChargedInVain(state: SellingModelState, id: string): boolean {
   if (state.device[id] !== 'paid') return false
   const order = orderOf(state, id)
   if (order) return order.status === 'released'
@@ -156,23 +156,23 @@ function isChargedInVain(state: State, id: string): boolean {
   return lines.some(slot => ownerOf(state, slot) !== keeper)
 }
 
-const someWord = (state: State, word: string, isFalse: (id: string) => boolean) =>
+const someWord = (state: SellingModelState, word: string, isFalse: (id: string) => boolean) =>
   terminalNames.some(name =>
     Object.entries(state.tills[name].told).some(([id, told]) => told === word && isFalse(id)),
   )
 
 /** `operation` is named as in wishes/orders.ts: `refund of anna by A`. */
-const isInOrder = (state: State, operation: string) =>
+const isInOrder = (state: SellingModelState, operation: string) =>
   orderOf(state, operation.split(' ')[2] ?? '')?.operations.includes(operation) ?? false
 
-function soldPast(orders: LiveOrders, before: State): boolean {
+function soldPast(orders: LiveOrders, before: SellingModelState): boolean {
   const type = read(before, 'type', key.type)
   return orders.some(
     ([id, order]) => order.atOnce && !orderOf(before, id) && (order.price !== type?.price || type.cancelled),
   )
 }
 
-function heldPast(after: State, before: State): boolean {
+function heldPast(after: SellingModelState, before: SellingModelState): boolean {
   const type = read(before, 'type', key.type)
   return Object.entries(after.keys).some(([name, { value }]) => {
     if (value.is !== 'basket' || value.lines.length === 0) return false
@@ -185,7 +185,7 @@ function heldPast(after: State, before: State): boolean {
 }
 
 /** Whether a key expires: a timed block, or a reservation. */
-function isTimed(state: State, name: string): boolean {
+function isTimed(state: SellingModelState, name: string): boolean {
   const value = state.keys[name]?.value
   return (
     (value?.is === 'claim' && value.owner === timedBlock) ||
@@ -193,12 +193,12 @@ function isTimed(state: State, name: string): boolean {
   )
 }
 
-function isLetGo(state: State, name: string): boolean {
+function isLetGo(state: SellingModelState, name: string): boolean {
   const value = state.keys[name]?.value
   return !value || (value.is === 'order' && value.status === 'released')
 }
 
-function isForgotten(state: State, name: string): boolean {
+function isForgotten(state: SellingModelState, name: string): boolean {
   const entry = state.keys[name]
   if (entry?.value.is !== 'basket') return false
   const tills = terminalNames.map(terminal => state.tills[terminal])

@@ -1,4 +1,4 @@
-import type { Keeps as AnyKeeps } from '../model'
+import type { RuleFilter as AnyKeeps } from '../model'
 
 /**
  * The rules of the protocol. The real code keeps them all; the model can switch each off, and `scenarios.ts` shows what
@@ -56,6 +56,6 @@ export const rules = {
   releaseOnAllClocks: "a timed release waits for every terminal's clock",
 } as const
 
-export type RuleName = keyof typeof rules
+export type SellingRuleName = keyof typeof rules
 
-export type Keeps = AnyKeeps<RuleName>
+export type SellingRuleFilter = AnyKeeps<SellingRuleName>

@@ -1,20 +1,20 @@
 import * as w from './requests'
-import type { RuleName } from './rules'
-import { key, type Left, type Order, timedBlock, type Value } from './state'
+import type { SellingRuleName } from './rules'
+import { key, type SellingFaultBudget, type ModelOrder, timedBlock, type ModelValue } from './state'
 
 /** A small piece of a day at the counters. */
-export interface Scenario {
+export interface SellingScenario {
   title: string
-  needs: readonly RuleName[]
+  needs: readonly SellingRuleName[]
   /** Each happens at most once, in any order in which it can. */
   requests: readonly w.ModelRequest[]
   /** How many faults of each kind may occur. Default: none. */
-  faults?: Partial<Omit<Left, 'requests'>>
+  faults?: Partial<Omit<SellingFaultBudget, 'requests'>>
   /** What is there from the beginning. */
-  given?: Readonly<Record<string, Value>>
+  given?: Readonly<Record<string, ModelValue>>
 }
 
-const orderOf = (lines: number[], more: Partial<Order> = {}): Order => ({
+const orderOf = (lines: number[], more: Partial<ModelOrder> = {}): ModelOrder => ({
   is: 'order',
   status: 'sold',
   lines,
@@ -28,17 +28,17 @@ const orderOf = (lines: number[], more: Partial<Order> = {}): Order => ({
   ...more,
 })
 /** An order that is there from the beginning, with its claims. */
-const given = (id: string, order: Order): Record<string, Value> => ({
+const given = (id: string, order: ModelOrder): Record<string, ModelValue> => ({
   [key.order(id)]: order,
   ...Object.fromEntries(
     order.lines.map(slot => [key.claim(slot), { is: 'claim', owner: key.order(id) } as const]),
   ),
 })
-const blocked = (slot: number, owner: string): Record<string, Value> => ({
+const blocked = (slot: number, owner: string): Record<string, ModelValue> => ({
   [key.claim(slot)]: { is: 'claim', owner },
 })
 
-export const scenarios: readonly Scenario[] = [
+export const scenarios: readonly SellingScenario[] = [
   {
     title: 'two tills want one seat',
     needs: ['claimAbsent'],
@@ -297,7 +297,7 @@ export const scenarios: readonly Scenario[] = [
 ]
 
 /** Everything at once: too large to search exhaustively, so it gets only random walks. */
-export const wholeDay: Scenario = {
+export const wholeDay: SellingScenario = {
   title: 'a whole day',
   needs: [],
   given: { ...given('anna', orderOf([1], { voucher: true })), [key.voucher]: { is: 'voucher', uses: 1 } },

@@ -6,16 +6,16 @@ export const terminalNames = ['A', 'B'] as const
 export type TerminalName = (typeof terminalNames)[number]
 
 /** Who has a slot: a basket's or an order's key, the venue, or the venue until a time. */
-export interface Claim {
+export interface ModelClaim {
   is: 'claim'
   owner: string
 }
-export interface StoredBasket {
+export interface ModelStoredBasket {
   is: 'basket'
   lines: readonly number[]
   price: number
 }
-export interface Order {
+export interface ModelOrder {
   is: 'order'
   status: 'paying' | 'reserved' | 'sold' | 'released' | 'abandoned'
   lines: readonly number[]
@@ -36,65 +36,65 @@ export interface ModelSequences {
   is: 'ledger'
   last: number
 }
-export interface TicketType {
+export interface ModelTicketType {
   is: 'type'
   price: number
   cancelled: boolean
 }
 /** It may be used once. */
-export interface Voucher {
+export interface ModelVoucher {
   is: 'voucher'
   uses: number
 }
-export type Value = Claim | StoredBasket | Order | ModelSequences | TicketType | Voucher
+export type ModelValue = ModelClaim | ModelStoredBasket | ModelOrder | ModelSequences | ModelTicketType | ModelVoucher
 
 /** A key of etcd. `lease` 0: on none. */
-export interface Entry {
-  value: Value
+export interface ModelKeyValue {
+  value: ModelValue
   revision: number
   lease: number
 }
 
 /** An etcd transaction: every compare holds, or nothing happens. Revision 0: the key is absent. */
-export interface Txn {
-  compare: readonly Compare[]
+export interface ModelTxn {
+  compare: readonly ModelCompare[]
   put: readonly Put[]
   remove: readonly string[]
 }
-export interface Compare {
+export interface ModelCompare {
   key: string
   revision: number | 'present'
 }
 export interface Put {
   key: string
-  value: Value
+  value: ModelValue
   lease: number
 }
 
 /** A sale, or an operation on an order, whose outcome the cashier must be told. */
-export interface Matter {
+export interface ModelSubject {
   order: string
   operation?: string
 }
-export const idOf = ({ order, operation }: Matter) => operation ?? order
+export const idOf = ({ order, operation }: ModelSubject) => operation ?? order
 
 /** What a terminal learns from the answer to a message. */
-export type Purpose =
-  | { step: 'basket'; after: Basket | undefined; opens: boolean }
-  | { step: 'sale'; matter: Matter; asked: readonly number[]; next?: Message; asksDevice?: true }
-  | { step: 'operation'; matter: Matter; refunds: boolean; next?: Message }
-  | { step: 'settle'; matter: Matter }
+export type MessagePurpose =
+  | { step: 'basket'; after: ModelBasket | undefined; opens: boolean }
+  | { step: 'sale'; matter: ModelSubject; asked: readonly number[]; next?: ModelMessage; asksDevice?: true }
+  | { step: 'operation'; matter: ModelSubject; refunds: boolean; next?: ModelMessage }
+  | { step: 'settle'; matter: ModelSubject }
   | { step: 'notice'; tells?: string }
 
-export interface Message {
+export interface ModelMessage {
   /** What it does, for the trace. */
   says: string
-  txn: Txn
-  purpose: Purpose
+  txn: ModelTxn
+  purpose: MessagePurpose
 }
 
 /** A basket as its terminal remembers it. */
-export interface Basket {
+export interface ModelBasket {
   id: string
   lines: readonly number[]
   price: number
@@ -104,11 +104,11 @@ export interface Basket {
   outcomeUnknown: boolean
 }
 
-export type Word = 'asked' | 'made' | 'not made' | 'done' | 'not done' | 'let go'
+export type ModelOutcome = 'asked' | 'made' | 'not made' | 'done' | 'not done' | 'let go'
 
-export interface Till {
+export interface ModelTill {
   status: 'running' | 'crashed' | 'recovering'
-  basket: Basket | undefined
+  basket: ModelBasket | undefined
   /** How many baskets it opened; its ids come from that. */
   opened: number
   /** The lease for the next basket; 0 if the terminal must ask for a new lease. */
@@ -116,28 +116,28 @@ export interface Till {
   /** Leases that the terminal wants to revoke. */
   dropped: readonly number[]
   /** Sent, and not answered yet. A terminal waits for one message at a time. */
-  waiting: Message | undefined
+  waiting: ModelMessage | undefined
   /** The last message, if it had no answer: it may be sent again. */
-  unanswered: Message | undefined
+  unanswered: ModelMessage | undefined
   /** Matters that got no answer and are not settled yet. */
-  unsettled: readonly Matter[]
+  unsettled: readonly ModelSubject[]
   /** Matters that the journal on disk has as begun and not finished. */
-  journal: readonly Matter[]
+  journal: readonly ModelSubject[]
   /** What its cashier was told, by order or operation id, or by a basket's key. */
-  told: Readonly<Record<string, Word>>
+  told: Readonly<Record<string, ModelOutcome>>
   /** The seats named to the cashier with `made`. */
   toldSeats: Readonly<Record<string, readonly number[]>>
 }
 
-export interface State {
-  keys: Readonly<Record<string, Entry>>
+export interface SellingModelState {
+  keys: Readonly<Record<string, ModelKeyValue>>
   revision: number
   /** The leases that live. */
   leases: readonly number[]
   lastLease: number
   /** Copies of messages nobody waits for any more: each may be carried out at any time, or never. */
-  late: readonly Message[]
-  tills: Readonly<Record<TerminalName, Till>>
+  late: readonly ModelMessage[]
+  tills: Readonly<Record<TerminalName, ModelTill>>
   /** The card device's state for each sale, or for a further card of a sale. */
   device: Readonly<Record<string, 'asked' | 'paid' | 'declined'>>
   /** The seats that the device was asked to charge for, and the key of the basket or order that keeps them. */
@@ -149,10 +149,10 @@ export interface State {
   /** A till ended a lease that another till's basket was on. */
   promiseBroken: boolean
   /** How often each wish and each fault may still occur. */
-  left: Left
+  left: SellingFaultBudget
 }
 
-export interface Left {
+export interface SellingFaultBudget {
   requests: readonly number[]
   silences: number
   resends: number
@@ -172,25 +172,25 @@ export const key = {
 /** The owner of a timed block. */
 export const timedBlock = 'house, until a time'
 
-export const revisionOf = (state: State, name: string) => state.keys[name]?.revision ?? 0
+export const revisionOf = (state: SellingModelState, name: string) => state.keys[name]?.revision ?? 0
 
 /** The value of a key, if it is there and of that kind. */
-export function read<K extends Value['is']>(
-  state: State,
+export function read<K extends ModelValue['is']>(
+  state: SellingModelState,
   kind: K,
   name: string,
-): Extract<Value, { is: K }> | undefined {
+): Extract<ModelValue, { is: K }> | undefined {
   const value = state.keys[name]?.value
-  return value?.is === kind ? (value as Extract<Value, { is: K }>) : undefined
+  return value?.is === kind ? (value as Extract<ModelValue, { is: K }>) : undefined
 }
 
-export function withTill(state: State, terminal: TerminalName, change: Partial<Till>): State {
+export function withTill(state: SellingModelState, terminal: TerminalName, change: Partial<ModelTill>): SellingModelState {
   return { ...state, tills: { ...state.tills, [terminal]: { ...state.tills[terminal], ...change } } }
 }
 
 /** The orders that are there and have seats or money, with their ids. */
-export function liveOrders(state: State): [string, Order][] {
-  const orders: [string, Order][] = []
+export function liveOrders(state: SellingModelState): [string, ModelOrder][] {
+  const orders: [string, ModelOrder][] = []
   for (const name in state.keys) {
     const value = state.keys[name]?.value
     if (value?.is === 'order' && value.status !== 'abandoned' && value.status !== 'released')
@@ -199,7 +199,7 @@ export function liveOrders(state: State): [string, Order][] {
   return orders
 }
 
-const newTill: Till = {
+const newTill: ModelTill = {
   status: 'running',
   basket: undefined,
   opened: 0,
@@ -214,8 +214,8 @@ const newTill: Till = {
 }
 
 /** Two terminals, nothing sold; a ticket type at price 1, a voucher nobody used. `more` is there from the beginning. */
-export function firstState(left: Left, more: Readonly<Record<string, Value>> = {}): State {
-  const values: Record<string, Value> = {
+export function firstState(left: SellingFaultBudget, more: Readonly<Record<string, ModelValue>> = {}): SellingModelState {
+  const values: Record<string, ModelValue> = {
     [key.type]: { is: 'type', price: 1, cancelled: false },
     [key.voucher]: { is: 'voucher', uses: 0 },
     ...more,

@@ -1,27 +1,27 @@
-import type { Step } from '../search'
+import type { ModelStep } from '../search'
 import { answered, toldAsItIs, unanswered } from './answers'
 import { carryOut, endLease } from './etcd'
 import { normalForm } from './normal-form'
 import type { ModelRequest } from './requests/request'
-import type { Keeps } from './rules'
+import type { SellingRuleFilter } from './rules'
 import {
   idOf,
   key,
-  type Left,
-  type Matter,
+  type SellingFaultBudget,
+  type ModelSubject,
   read,
-  type State,
+  type SellingModelState,
   type TerminalName,
-  type Till,
+  type ModelTill,
   terminalNames,
   withTill,
 } from './state'
 import { fenceBasketTxn, fenceOrderTxn, tombstoneTxn } from './transactions'
 
 /** Everything that can happen next. */
-export function stepsFrom(state: State, requests: readonly ModelRequest[], keeps: Keeps): Step<State>[] {
-  const steps: Step<State>[] = []
-  const add = (says: string, after: State | undefined, spent?: Left) => {
+export function stepsFrom(state: SellingModelState, requests: readonly ModelRequest[], keeps: SellingRuleFilter): ModelStep<SellingModelState>[] {
+  const steps: ModelStep<SellingModelState>[] = []
+  const add = (says: string, after: SellingModelState | undefined, spent?: SellingFaultBudget) => {
     if (after) steps.push({ says, after: normalForm(spent ? { ...after, left: spent } : after) })
   }
   requests.forEach((request, n) => {
@@ -34,10 +34,10 @@ export function stepsFrom(state: State, requests: readonly ModelRequest[], keeps
   return steps
 }
 
-type Add = (says: string, after: State | undefined, spent?: Left) => void
+type AddSellingStep = (says: string, after: SellingModelState | undefined, spent?: SellingFaultBudget) => void
 
 /** Messages that are answered or not, what a terminal does by itself, its crash and its return. */
-function stepsOfTerminal(state: State, by: TerminalName, keeps: Keeps, add: Add) {
+function stepsOfTerminal(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter, add: AddSellingStep) {
   const { left } = state
   const till = state.tills[by]
   if (till.status === 'crashed') {
@@ -72,7 +72,7 @@ function stepsOfTerminal(state: State, by: TerminalName, keeps: Keeps, add: Add)
       add(`${by} revokes its lease ${lease}`, revoked(state, by, lease))
 }
 
-function stepsOfTheWorld(state: State, add: Add) {
+function stepsOfTheWorld(state: SellingModelState, add: AddSellingStep) {
   const { left } = state
   for (const message of state.late)
     add(`the late “${message.says}” is carried out`, {
@@ -93,7 +93,7 @@ function stepsOfTheWorld(state: State, add: Add) {
 }
 
 /** Settles a matter with a tombstone or a fence. With that rule off, it trusts a plain read. */
-function settling(state: State, by: TerminalName, matter: Matter, keeps: Keeps): State {
+function settling(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
   const believesRead =
     !keeps(matter.operation ? 'fence' : 'tombstone') ||
     (state.tills[by].status === 'recovering' && !keeps('recoverySettles'))
@@ -107,7 +107,7 @@ function settling(state: State, by: TerminalName, matter: Matter, keeps: Keeps):
   })
 }
 
-const fencing = (state: State, by: TerminalName, basket: NonNullable<Till['basket']>, keeps: Keeps): State =>
+const fencing = (state: SellingModelState, by: TerminalName, basket: NonNullable<ModelTill['basket']>, keeps: SellingRuleFilter): SellingModelState =>
   withTill(state, by, {
     waiting: {
       says: `make certain of basket ${basket.id}`,
@@ -117,7 +117,7 @@ const fencing = (state: State, by: TerminalName, basket: NonNullable<Till['baske
   })
 
 /** A crash wipes the terminal's memory, so it no longer waits for its message. The journal and the cashier remember. */
-function crashed(state: State, by: TerminalName): State {
+function crashed(state: SellingModelState, by: TerminalName): SellingModelState {
   const { waiting } = state.tills[by]
   return {
     ...withTill(state, by, {
@@ -133,10 +133,10 @@ function crashed(state: State, by: TerminalName): State {
   }
 }
 
-const restarted = (state: State, by: TerminalName): State =>
+const restarted = (state: SellingModelState, by: TerminalName): SellingModelState =>
   withTill(state, by, { status: 'recovering', unsettled: state.tills[by].journal })
 
-function recovered(state: State, by: TerminalName): State {
+function recovered(state: SellingModelState, by: TerminalName): SellingModelState {
   const { told } = state.tills[by]
   return withTill(state, by, {
     status: 'running',
@@ -150,7 +150,7 @@ function recovered(state: State, by: TerminalName): State {
 }
 
 /** Revokes a dropped lease, which the terminal believes to carry none of its own keys. */
-function revoked(state: State, by: TerminalName, lease: number): State {
+function revoked(state: SellingModelState, by: TerminalName, lease: number): SellingModelState {
   const isOthers = terminalNames.some(
     name =>
       name !== by && state.tills[name].basket?.lease === lease && !state.tills[name].basket?.outcomeUnknown,

@@ -1,16 +1,16 @@
-import type { Keeps } from './rules'
+import type { SellingRuleFilter } from './rules'
 import {
-  type Basket,
-  type Compare,
-  type Entry,
+  type ModelBasket,
+  type ModelCompare,
+  type ModelKeyValue,
   key,
-  type Order,
+  type ModelOrder,
   type Put,
   read,
   revisionOf,
-  type State,
+  type SellingModelState,
   type TerminalName,
-  type Txn,
+  type ModelTxn,
 } from './state'
 
 /*
@@ -18,28 +18,28 @@ import {
  * compare or its write, or moves it elsewhere.
  */
 
-const unchanged = (state: State, name: string): Compare => ({ key: name, revision: revisionOf(state, name) })
-const absent = (name: string): Compare => ({ key: name, revision: 0 })
+const unchanged = (state: SellingModelState, name: string): ModelCompare => ({ key: name, revision: revisionOf(state, name) })
+const absent = (name: string): ModelCompare => ({ key: name, revision: 0 })
 const when = <T>(condition: boolean, ...items: T[]): T[] => (condition ? items : [])
 
-const basketUnchanged = (keeps: Keeps, { id, revision }: Basket): Compare => ({
+const basketUnchanged = (keeps: SellingRuleFilter, { id, revision }: ModelBasket): ModelCompare => ({
   key: key.basket(id),
   revision: keeps('ownerCompared') || revision === 0 ? revision : 'present',
 })
-const orderUnchanged = (keeps: Keeps, state: State, id: string): Compare =>
+const orderUnchanged = (keeps: SellingRuleFilter, state: SellingModelState, id: string): ModelCompare =>
   keeps('orderCompared') ? unchanged(state, key.order(id)) : { key: key.order(id), revision: 'present' }
 
-const putBasket = ({ id, lines, price, lease }: Basket): Put => ({
+const putBasket = ({ id, lines, price, lease }: ModelBasket): Put => ({
   key: key.basket(id),
   value: { is: 'basket', lines, price },
   lease,
 })
-const putOrder = (id: string, value: Order): Put => ({ key: key.order(id), value, lease: 0 })
+const putOrder = (id: string, value: ModelOrder): Put => ({ key: key.order(id), value, lease: 0 })
 const putClaims = (slots: readonly number[], owner: string, lease: number): Put[] =>
   slots.map(slot => ({ key: key.claim(slot), value: { is: 'claim', owner }, lease }))
 
 /** Adds slots to a basket. `lease` is the basket's own, or another one where `basketKeepsLease` is off. */
-export function holdTxn(keeps: Keeps, state: State, after: Basket, added: readonly number[]): Txn {
+export function holdTxn(keeps: SellingRuleFilter, state: SellingModelState, after: ModelBasket, added: readonly number[]): ModelTxn {
   return {
     compare: [
       basketUnchanged(keeps, after),
@@ -52,7 +52,7 @@ export function holdTxn(keeps: Keeps, state: State, after: Basket, added: readon
 }
 
 /** Removes slots from a basket, and deletes the basket if it becomes empty. */
-export function dropTxn(keeps: Keeps, after: Basket, dropped: readonly number[]): Txn {
+export function dropTxn(keeps: SellingRuleFilter, after: ModelBasket, dropped: readonly number[]): ModelTxn {
   const emptied = after.lines.length === 0
   return {
     compare: [basketUnchanged(keeps, after)],
@@ -62,14 +62,14 @@ export function dropTxn(keeps: Keeps, after: Basket, dropped: readonly number[])
 }
 
 /** Rewrites a basket unchanged: every earlier message about it is dead. */
-export const fenceBasketTxn = (keeps: Keeps, basket: Basket): Txn => ({
+export const fenceBasketTxn = (keeps: SellingRuleFilter, basket: ModelBasket): ModelTxn => ({
   compare: [basketUnchanged(keeps, basket)],
   put: [putBasket(basket)],
   remove: [],
 })
 
 /** What a sale is, whichever way it is made. */
-export interface Sale {
+export interface ModelSale {
   id: string
   terminal: TerminalName
   status: 'sold' | 'paying' | 'reserved'
@@ -83,7 +83,7 @@ export interface Sale {
   lease?: number
 }
 
-function saleTxn(keeps: Keeps, state: State, sale: Sale): Txn {
+function saleTxn(keeps: SellingRuleFilter, state: SellingModelState, sale: ModelSale): ModelTxn {
   const { id, terminal, status, lines, price, atOnce, voucher, tickets = lines.length, lease = 0 } = sale
   const last = (read(state, 'ledger', key.sequences(terminal))?.last ?? 0) + 1
   const spendsNow = voucher && keeps('voucherInCommit')
@@ -114,7 +114,7 @@ function saleTxn(keeps: Keeps, state: State, sale: Sale): Txn {
   }
 }
 
-export function commitTxn(keeps: Keeps, state: State, sale: Sale, basket: Basket): Txn {
+export function commitTxn(keeps: SellingRuleFilter, state: SellingModelState, sale: ModelSale, basket: ModelBasket): ModelTxn {
   const made = saleTxn(keeps, state, keeps('saleOffLease') ? sale : { ...sale, lease: basket.lease })
   const rest = basket.lines.filter(slot => !sale.lines.includes(slot))
   return {
@@ -124,7 +124,7 @@ export function commitTxn(keeps: Keeps, state: State, sale: Sale, basket: Basket
   }
 }
 
-export function sellAtOnceTxn(keeps: Keeps, state: State, sale: Sale): Txn {
+export function sellAtOnceTxn(keeps: SellingRuleFilter, state: SellingModelState, sale: ModelSale): ModelTxn {
   const made = saleTxn(keeps, state, sale)
   return {
     ...made,
@@ -137,21 +137,21 @@ export function sellAtOnceTxn(keeps: Keeps, state: State, sale: Sale): Txn {
 }
 
 /** The voucher with one use more, or one given back. */
-const voucherUsed = (state: State, by: 1 | -1): Put => ({
+const voucherUsed = (state: SellingModelState, by: 1 | -1): Put => ({
   key: key.voucher,
   value: { is: 'voucher', uses: (read(state, 'voucher', key.voucher)?.uses ?? 0) + by },
   lease: 0,
 })
 
 /** Spends or returns a voucher outside the sale's or refund's transaction. Used only with that rule off. */
-export const looseVoucherTxn = (state: State, by: 1 | -1): Txn => ({
+export const looseVoucherTxn = (state: SellingModelState, by: 1 | -1): ModelTxn => ({
   compare: [],
   put: [voucherUsed(state, by)],
   remove: [],
 })
 
 /** Adds the rest of the basket to the existing order. Used only when a group is committed in separate steps. */
-export const restOfGroupTxn = (sale: Sale, order: Order, basket: Basket): Txn => ({
+export const restOfGroupTxn = (sale: ModelSale, order: ModelOrder, basket: ModelBasket): ModelTxn => ({
   compare: [
     { key: key.order(sale.id), revision: 'present' },
     { key: key.basket(basket.id), revision: 'present' },
@@ -164,7 +164,7 @@ export const restOfGroupTxn = (sale: Sale, order: Order, basket: Basket): Txn =>
 })
 
 /** Gives an order up: no copy of its sale can make it any more. */
-export const tombstoneTxn = (id: string): Txn => ({
+export const tombstoneTxn = (id: string): ModelTxn => ({
   compare: [absent(key.order(id))],
   put: [
     putOrder(id, {
@@ -184,7 +184,7 @@ export const tombstoneTxn = (id: string): Txn => ({
 })
 
 /** Rewrites an order unchanged: no earlier copy of an operation on it can be carried out any more. */
-export const fenceOrderTxn = (state: State, id: string, order: Order): Txn => ({
+export const fenceOrderTxn = (state: SellingModelState, id: string, order: ModelOrder): ModelTxn => ({
   compare: [unchanged(state, key.order(id))],
   put: [putOrder(id, order)],
   remove: [],
@@ -192,10 +192,10 @@ export const fenceOrderTxn = (state: State, id: string, order: Order): Txn => ({
 
 /** Changes an order; `freed` are the seats it lets go. */
 export const operationTxn = (
-  keeps: Keeps,
-  state: State,
-  change: { id: string; after: Order; freed?: readonly number[]; voucherBack?: boolean },
-): Txn => ({
+  keeps: SellingRuleFilter,
+  state: SellingModelState,
+  change: { id: string; after: ModelOrder; freed?: readonly number[]; voucherBack?: boolean },
+): ModelTxn => ({
   compare: [
     orderUnchanged(keeps, state, change.id),
     ...when(change.voucherBack === true, unchanged(state, key.voucher)),
@@ -205,7 +205,7 @@ export const operationTxn = (
 })
 
 /** Replaces an order's seats with the basket's seats. */
-export function exchangeTxn(keeps: Keeps, state: State, id: string, after: Order, basket: Basket): Txn {
+export function exchangeTxn(keeps: SellingRuleFilter, state: SellingModelState, id: string, after: ModelOrder, basket: ModelBasket): ModelTxn {
   const taken = { compare: orderUnchanged(keeps, state, id), put: putOrder(id, after) }
   return {
     compare: [taken.compare, ...when(keeps('exchangeComparesBasket'), basketUnchanged(keeps, basket))],
@@ -215,7 +215,7 @@ export function exchangeTxn(keeps: Keeps, state: State, id: string, after: Order
 }
 
 /** Moves a basket with its claims to a new key. */
-export function moveTxn(keeps: Keeps, from: { id: string; entry: Entry }, after: Basket): Txn {
+export function moveTxn(keeps: SellingRuleFilter, from: { id: string; entry: ModelKeyValue }, after: ModelBasket): ModelTxn {
   const old = key.basket(from.id)
   return {
     compare: [
@@ -228,7 +228,7 @@ export function moveTxn(keeps: Keeps, from: { id: string; entry: Entry }, after:
 }
 
 /** A supervisor frees one slot of somebody's basket. */
-export function freeTxn(keeps: Keeps, id: string, entry: Entry, lines: readonly number[], slot: number): Txn {
+export function freeTxn(keeps: SellingRuleFilter, id: string, entry: ModelKeyValue, lines: readonly number[], slot: number): ModelTxn {
   const name = key.basket(id)
   const price = entry.value.is === 'basket' ? entry.value.price : 0
   const rest = lines.filter(line => line !== slot)
@@ -243,13 +243,13 @@ export function freeTxn(keeps: Keeps, id: string, entry: Entry, lines: readonly 
   }
 }
 
-export const blockTxn = (slot: number): Txn => ({
+export const blockTxn = (slot: number): ModelTxn => ({
   compare: [absent(key.claim(slot))],
   put: putClaims([slot], 'house', 0),
   remove: [],
 })
 
-export const unblockTxn = (keeps: Keeps, state: State, slot: number): Txn => {
+export const unblockTxn = (keeps: SellingRuleFilter, state: SellingModelState, slot: number): ModelTxn => {
   const name = key.claim(slot)
   return {
     compare: [keeps('blockCompared') ? unchanged(state, name) : { key: name, revision: 'present' }],
@@ -258,23 +258,23 @@ export const unblockTxn = (keeps: Keeps, state: State, slot: number): Txn => {
   }
 }
 
-export const changePriceTxn = (state: State): Txn => ({
+export const changePriceTxn = (state: SellingModelState): ModelTxn => ({
   compare: [unchanged(state, key.type)],
   put: [{ key: key.type, value: { is: 'type', price: 2, cancelled: false }, lease: 0 }],
   remove: [],
 })
 
-export const closeSaleTxn = (state: State): Txn => ({
+export const closeSaleTxn = (state: SellingModelState): ModelTxn => ({
   compare: [unchanged(state, key.type)],
   put: [{ key: key.type, value: { is: 'type', price: 1, cancelled: true }, lease: 0 }],
   remove: [],
 })
 
 /** Deletes the open baskets after the sale is closed, when no new basket can be opened. */
-export function freeBasketsTxn(state: State): Txn {
+export function freeBasketsTxn(state: SellingModelState): ModelTxn {
   const baskets = Object.entries(state.keys).filter(([, { value }]) => value.is === 'basket')
   return {
-    compare: baskets.map(([name, { revision }]): Compare => ({ key: name, revision })),
+    compare: baskets.map(([name, { revision }]): ModelCompare => ({ key: name, revision })),
     put: [],
     remove: baskets.flatMap(([name, { value }]) => [
       name,

@@ -12,12 +12,12 @@ import { openSmallVenue, smallVenue } from '../venue'
 const { eventId, hall, floor } = smallVenue
 
 /** All keys of a venue. */
-export interface Stored {
+export interface StoredKeyValues {
   kvs: readonly KeyValue[]
 }
 
 /** A small venue after some sales without postings, as release 0.8.0 wrote it. The string fields are etcd keys. */
-export interface Business extends Stored {
+export interface Business extends StoredKeyValues {
   /** Sold out of a basket: seats 0 and 1. */
   seated: string
   /** Sold at once: three numbers of the floor, drawn at random. */
@@ -109,7 +109,7 @@ export async function everything(connection: Connection): Promise<KeyValue[]> {
 
 /** Copies the business into a fresh namespace. Keys that had a lease get `leaseId`. */
 export async function copyOf(
-  { kvs }: Stored,
+  { kvs }: StoredKeyValues,
   cluster: TestCluster,
 ): Promise<{ connection: Connection; leaseId: string }> {
   const connection = cluster.connection()
@@ -120,7 +120,7 @@ export async function copyOf(
 }
 
 /** The value at a key of the business. */
-export function storedAt({ kvs }: Stored, key: string): string {
+export function storedAt({ kvs }: StoredKeyValues, key: string): string {
   const kv = kvs.find(candidate => candidate.key === key)
   if (!kv) throw new Error(`${key} is not in the business`)
   return kv.value
@@ -130,7 +130,7 @@ export function storedAt({ kvs }: Stored, key: string): string {
  * Rewrites the value at `key` with `changes`, without a lease. Each change maps a path, such as `lines.0.slot`, to its
  * new value; undefined removes the field.
  */
-export function edited(business: Stored, key: string, changes: Record<string, unknown>): Op {
+export function edited(business: StoredKeyValues, key: string, changes: Record<string, unknown>): Op {
   const value = changed(business, key, changes)
   if (isDeepStrictEqual(value, JSON.parse(storedAt(business, key))))
     throw new Error(`${key} says that already`)
@@ -139,7 +139,7 @@ export function edited(business: Stored, key: string, changes: Record<string, un
 
 /** Rewrites the till's last audit record with `changes` (as in `edited`) and a new hash, and updates its ledger. */
 export function lastRecord(
-  business: Stored,
+  business: StoredKeyValues,
   changes: Record<string, unknown>,
   sequences: Record<string, unknown> = {},
 ): Op[] {
@@ -148,7 +148,7 @@ export function lastRecord(
 
 /** Appends a copy of the till's last audit record with `changes`, and updates its ledger. */
 export function oneMoreRecord(
-  business: Stored,
+  business: StoredKeyValues,
   changes: Record<string, unknown>,
   sequences: Record<string, unknown> = {},
 ): Op[] {
@@ -157,9 +157,9 @@ export function oneMoreRecord(
   return sealed(business, changed(business, lastRecordKey(business), { ...next, ...changes }), sequences)
 }
 
-const lastRecordKey = ({ kvs }: Stored) => kvs.findLast(({ key }) => key.startsWith('audit:T01:'))?.key ?? ''
+const lastRecordKey = ({ kvs }: StoredKeyValues) => kvs.findLast(({ key }) => key.startsWith('audit:T01:'))?.key ?? ''
 
-function sealed(business: Stored, record: unknown, sequences: Record<string, unknown>): Op[] {
+function sealed(business: StoredKeyValues, record: unknown, sequences: Record<string, unknown>): Op[] {
   const { hash: _, ...said } = record as AuditRecord
   const hash = chainHash(said)
   return [
@@ -168,7 +168,7 @@ function sealed(business: Stored, record: unknown, sequences: Record<string, unk
   ]
 }
 
-function changed(business: Stored, key: string, changes: Record<string, unknown>): unknown {
+function changed(business: StoredKeyValues, key: string, changes: Record<string, unknown>): unknown {
   const value: unknown = JSON.parse(storedAt(business, key))
   for (const [path, change] of Object.entries(changes)) setAt(value, path.split('.'), change)
   return value

@@ -7,7 +7,7 @@ import { quietLog } from '../log'
 import { closeShift, manager, openShift } from '../shifts'
 import { cash, seats, startTerminal } from '../terminal'
 import { openSmallVenue, smallVenue } from '../venue'
-import { everything, type Stored } from './business'
+import { everything, type StoredKeyValues } from './business'
 
 const { adultMinor } = smallVenue.hall
 
@@ -16,7 +16,7 @@ const { adultMinor } = smallVenue.hall
  * cash, 4 counts, 5 closes; 6 switches the signing device on; 7 to 9 open, count and close shift 3; 10 opens shift 4, 11
  * sells, which is not signed yet. Shift 2 is the safe's.
  */
-export interface DrawerBusiness extends Stored {
+export interface DrawerBusiness extends StoredKeyValues {
   /** The keys of the two Z reports, of the drop, of the last order, and of the second Z report's signature. */
   z1: string
   z2: string

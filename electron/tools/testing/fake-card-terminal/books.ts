@@ -47,7 +47,7 @@ export function createBooks() {
       add({ kind: 'end-of-day', result: '00', amountMinor: Math.abs(netOf(today())), count: today().length }),
   }
 }
-export type Books = ReturnType<typeof createBooks>
+export type FakeCardRecords = ReturnType<typeof createBooks>
 
 /** The data of a transaction's status information. Every card is a girocard that ends in 4711. */
 export function statusOf({ kind, amountMinor, result, number, count = 0 }: Transaction): string {

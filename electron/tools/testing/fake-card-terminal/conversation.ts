@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
-import { type Books, deviceId, receiptsOf, statusOf, type Transaction } from './books'
+import { type FakeCardRecords, deviceId, receiptsOf, statusOf, type Transaction } from './books'
 import { heardOn, messageOf, text, tlv } from './wire'
 
 /**
@@ -12,7 +12,7 @@ import { heardOn, messageOf, text, tlv } from './wire'
  * - `cut-…`: the connection breaks before the bank is asked, or after the bank has approved;
  * - `reverses-itself`: it breaks after the approval, and the terminal then reverses the payment.
  */
-export type Happening =
+export type CardScenario =
   | 'approves'
   | 'declines'
   | 'waits'
@@ -39,10 +39,10 @@ export interface Behaviour {
 }
 
 export interface Device {
-  books: Books
+  books: FakeCardRecords
   behaviour: Behaviour
   /** Resolves to what the customer does. */
-  askForCard(): Promise<Happening>
+  askForCard(): Promise<CardScenario>
 }
 
 /** Serves one connection of a till. Rejects if the till breaks the protocol. */

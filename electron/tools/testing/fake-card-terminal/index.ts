@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { createBooks } from './books'
-import { type Behaviour, converse, type Happening } from './conversation'
+import { type Behaviour, converse, type CardScenario } from './conversation'
 
 export { deviceId } from './books'
 
@@ -19,13 +19,13 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
   const behaviour: Behaviour = { ...usual, ...make }
   const books = createBooks()
   const sockets = new Set<Socket>()
-  const planned: Happening[] = []
+  const planned: CardScenario[] = []
   const faults: unknown[] = []
-  let waiting = (_: Happening) => {}
+  let waiting = (_: CardScenario) => {}
   let onWaiting = () => {}
 
   const askForCard = () =>
-    new Promise<Happening>(resolve => {
+    new Promise<CardScenario>(resolve => {
       const happens = planned.shift() ?? 'approves'
       if (happens !== 'waits') return resolve(happens)
       waiting = resolve
@@ -53,10 +53,10 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
     behaviour,
     books,
     /** Says what happens with the next cards, in this order. */
-    plan: (...happenings: Happening[]) => void planned.push(...happenings),
+    plan: (...happenings: CardScenario[]) => void planned.push(...happenings),
     /** Lets the next card wait. Resolves, once the terminal asks for it, to a function that says what happens then. */
     nextCard: () =>
-      new Promise<(happens: Happening) => void>(resolve => {
+      new Promise<(happens: CardScenario) => void>(resolve => {
         planned.push('waits')
         onWaiting = () => resolve(waiting)
       }),

@@ -29,13 +29,13 @@ export function messageOf(control: string, data = ''): Buffer {
   return Buffer.from(control + size + data, 'hex')
 }
 
-export interface Heard {
+export interface ReceivedCommand {
   control: string
   data: string
 }
 
 /** The till's messages, until the connection ends. */
-export async function* heardOn(socket: Socket): AsyncGenerator<Heard, void> {
+export async function* heardOn(socket: Socket): AsyncGenerator<ReceivedCommand, void> {
   let hex = ''
   for await (const [bytes] of on(socket, 'data', { close: ['close'] })) {
     hex += (bytes as Buffer).toString('hex')

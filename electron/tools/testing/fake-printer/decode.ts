@@ -1,5 +1,5 @@
 /** What a printer does with the bytes it gets. */
-export type Command =
+export type PrinterCommand =
   | { does: 'text'; bytes: number[] }
   | { does: 'feed' }
   | { does: 'style'; size?: number; bold?: boolean; invert?: boolean; align?: number }
@@ -14,11 +14,11 @@ export type Command =
  * Finds the real-time commands DLE EOT and DLE DC4 as a printer does: when they arrive, and wherever they stand, even
  * inside a picture.
  */
-export function createRealTimeDecoder(): { take(bytes: Uint8Array): Command[] } {
+export function createRealTimeDecoder(): { take(bytes: Uint8Array): PrinterCommand[] } {
   let last = ''
   return {
     take: bytes =>
-      [...bytes].flatMap((byte): Command[] => {
+      [...bytes].flatMap((byte): PrinterCommand[] => {
         last = last.slice(-4) + String.fromCharCode(byte)
         if (last.slice(-3, -1) === '\x10\x04' && byte >= 1 && byte <= 4)
           return [{ does: 'tell', status: byte }]
@@ -28,16 +28,16 @@ export function createRealTimeDecoder(): { take(bytes: Uint8Array): Command[] } 
 }
 
 /** Decodes the commands that wait for their turn. An unknown command is an error, because a real printer would print rubbish. */
-export function createDecoder(): { take(bytes: Uint8Array): Command[] } {
+export function createDecoder(): { take(bytes: Uint8Array): PrinterCommand[] } {
   let left: number[] = []
   let code = ''
   let module = 3
 
   /** The command at the head of `left` with its length; undefined while more of it has to come. */
-  const next = (): { length: number; command?: Command } | undefined => {
+  const next = (): { length: number; command?: PrinterCommand } | undefined => {
     const [a = 0, b, c, d, e] = left
     const has = (count: number) => left.length >= count
-    const style = (length: number, more: Omit<Extract<Command, { does: 'style' }>, 'does'>) =>
+    const style = (length: number, more: Omit<Extract<PrinterCommand, { does: 'style' }>, 'does'>) =>
       has(length) ? { length, command: { does: 'style' as const, ...more } } : undefined
     if (a === 0x0a) return { length: 1, command: { does: 'feed' } }
     if (a === 0x10) {
@@ -96,7 +96,7 @@ export function createDecoder(): { take(bytes: Uint8Array): Command[] } {
   return {
     take(bytes) {
       left = [...left, ...bytes]
-      const commands: Command[] = []
+      const commands: PrinterCommand[] = []
       while (left.length > 0) {
         const found = next()
         if (!found) break

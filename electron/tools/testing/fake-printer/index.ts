@@ -1,9 +1,9 @@
-import { type Command, createDecoder, createRealTimeDecoder } from './decode'
-import { createPaper, type Sheet } from './paper'
+import { type PrinterCommand, createDecoder, createRealTimeDecoder } from './decode'
+import { createPaper, type FakePrintout } from './paper'
 import { openPort } from './port'
 import { automaticStatus, paperStatus, realTimeStatus, type Sensors } from './status'
 
-export type { Sheet } from './paper'
+export type { FakePrintout } from './paper'
 
 /**
  * How the printer behaves from now on. `off` hangs up and loses its buffer. `out-of-paper` and `cover-open` carry out
@@ -40,7 +40,7 @@ export interface Make {
 export interface FakePrinter extends AsyncDisposable {
   readonly port: number
   /** Every piece of paper that was cut off, in order. */
-  readonly sheets: Sheet[]
+  readonly sheets: FakePrintout[]
   /** How often the drawer was kicked. */
   readonly kicks: number
   /** When the drawer was last kicked, on the monotonic clock. */
@@ -66,7 +66,7 @@ const rubbish = [0x00, 0x12, 0xfe, 0x41, 0x9c, 0x00]
 /** A roll printer on a loopback port that behaves as Epson's manuals say, and renders its paper as images. */
 export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
   const { dots = 576, model = 'TM-T20II', lacks = [], bufferCommands = Number.POSITIVE_INFINITY } = make
-  const sheets: Sheet[] = []
+  const sheets: FakePrintout[] = []
   const askedAt: number[] = []
   const kickedAt: number[] = []
   const waiting: (() => void)[] = []
@@ -74,7 +74,7 @@ export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
     decoder: createDecoder(),
     realTime: createRealTimeDecoder(),
     paper: createPaper(dots),
-    buffer: [] as Command[],
+    buffer: [] as PrinterCommand[],
   })
   let memory = switchedOn()
   let mood: Mood = 'well'
@@ -98,7 +98,7 @@ export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
     for (const packet of [[first, xoff], ...rest.map(byte => [byte]), [xon]]) answer(...packet)
   }
 
-  const carryOut = (command: Command) => {
+  const carryOut = (command: PrinterCommand) => {
     if (command.does === 'kick') {
       kickedAt.push(performance.now())
       report()

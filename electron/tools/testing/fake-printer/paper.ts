@@ -1,10 +1,10 @@
 import { createCanvas, type SKRSContext2D } from '@napi-rs/canvas'
 import jsQR from 'jsqr'
 import { encodeQR } from 'qr'
-import type { Command } from './decode'
+import type { PrinterCommand } from './decode'
 
 /** A piece of paper that was cut off. */
-export interface Sheet {
+export interface FakePrintout {
   /** The lines printed in the printer's own font. */
   lines: string[]
   /** What the QR codes on its picture say, as a camera reads them. */
@@ -79,7 +79,7 @@ export function createPaper(dots: number) {
     })
   }
 
-  const picture = ({ columns, rows, dots: bits }: Extract<Command, { does: 'picture' }>) => {
+  const picture = ({ columns, rows, dots: bits }: Extract<PrinterCommand, { does: 'picture' }>) => {
     pictures++
     widest = Math.max(widest, columns * 8)
     drawn.push({
@@ -109,7 +109,7 @@ export function createPaper(dots: number) {
   }
 
   /** What was printed since the last cut. Its picture is drawn only when somebody looks at it. */
-  const sheet = (): Sheet => {
+  const sheet = (): FakePrintout => {
     const parts = drawn
     const cut = {
       lines,
@@ -138,7 +138,7 @@ export function createPaper(dots: number) {
 
   return {
     /** @returns the piece of paper that a cut takes off. */
-    take(command: Command): Sheet | undefined {
+    take(command: PrinterCommand): FakePrintout | undefined {
       if (command.does === 'cut') return sheet()
       if (command.does === 'text') line.push({ ...style, text: command.bytes.map(letters).join(''), x: 0 })
       if (command.does === 'letters') letters = command.page === 16 ? western : boxes

@@ -5,7 +5,7 @@ export const account = {
   address: 'box-office@example.test',
 }
 
-export interface Places {
+export interface MailServerPaths {
   folder: string
   ports: Record<'starttls' | 'tls' | 'imap', number>
 }
@@ -14,7 +14,7 @@ export interface Places {
  * Exim listens on the loopback, takes mail only for `example.test` and only after a sign-in, and has no way to send
  * anything on. It refuses `nobody…` at once and `busy…` for now; it takes mail for `gone…`, and sends it back.
  */
-export const eximConfiguration = ({ folder, ports }: Places) => `
+export const eximConfiguration = ({ folder, ports }: MailServerPaths) => `
 primary_hostname = mail.example.test
 # Otherwise a connection's eleventh message waits for a run of the queue.
 smtp_accept_queue_per_connection = 0
@@ -85,7 +85,7 @@ plain:
 `
 
 /** Dovecot serves the sender's mailbox on the loopback, with STARTTLS. */
-export const dovecotConfiguration = ({ folder, ports }: Places) => `
+export const dovecotConfiguration = ({ folder, ports }: MailServerPaths) => `
 protocols = imap
 listen = 127.0.0.1
 base_dir = ${folder}/dovecot

@@ -10,7 +10,7 @@ import PostalMime, { type Email } from 'postal-mime'
 import type { MailServer } from '#shared/mail/mail'
 import { makeAuthority, makeNodeCertificate } from '../../../cluster/etcd/certificates'
 import { drawPorts } from '../../../cluster/etcd/local/ports'
-import { account, dovecotConfiguration, eximConfiguration, type Places } from './configuration'
+import { account, dovecotConfiguration, eximConfiguration, type MailServerPaths } from './configuration'
 
 export { account }
 
@@ -22,7 +22,7 @@ export const hasMailServers = process.getuid?.() === 0 && [exim, '/usr/lib/dovec
 export const needsMailServers = '(only as root, with Debian’s Exim and Dovecot)'
 
 export interface TestMailServer extends AsyncDisposable {
-  ports: Places['ports']
+  ports: MailServerPaths['ports']
   /** What a venue saves to send through it, with STARTTLS. */
   settings: MailServer
   /** The messages that were delivered to this address. */

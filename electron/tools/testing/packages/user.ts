@@ -58,7 +58,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
       return (await ended)[0]
     }
     onTestFinished(async () => void (await stop()))
-    const running = async () => JSON.parse(await readFile(join(dataDir, 'run.json'), 'utf8')) as Running
+    const running = async () => JSON.parse(await readFile(join(dataDir, 'run.json'), 'utf8')) as RunningPackage
 
     return {
       stop,
@@ -116,7 +116,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
   return { home, dataDir, run, start, ask: async (...args: string[]) => (await run(args)).stdout.trim() }
 }
 
-interface Running {
+interface RunningPackage {
   address: string
   endpoints: string[]
 }

@@ -18,7 +18,7 @@ interface Body {
   content?: Record<string, { schema: Schema }>
 }
 
-interface Operation {
+interface OpenApiOperation {
   operationId: string
   parameters?: { name: string; in: string; required?: boolean; schema: Schema }[]
   requestBody?: Body
@@ -26,7 +26,7 @@ interface Operation {
 }
 
 interface Document {
-  paths: Record<string, Record<string, Operation>>
+  paths: Record<string, Record<string, OpenApiOperation>>
   components: { schemas: Record<string, Schema> }
 }
 
@@ -55,23 +55,23 @@ const resolvedPaths = ({ paths, components }: Document): Document['paths'] =>
     ),
   )
 
-type Part = { name: string; schema: Schema; required?: boolean | undefined }
+type SchemaMember = { name: string; schema: Schema; required?: boolean | undefined }
 
-const objectOf = (parts: Part[]): Schema => ({
+const objectOf = (parts: SchemaMember[]): Schema => ({
   properties: Object.fromEntries(parts.map(({ name, schema }) => [name, schema])),
   required: parts.filter(part => part.required).map(part => part.name),
 })
 
-const partsOf = (name: string, { content = {}, required }: Body = {}): Part[] =>
+const partsOf = (name: string, { content = {}, required }: Body = {}): SchemaMember[] =>
   Object.entries(content).map(([type, { schema }]) => ({ name: `${name} ${type}`, schema, required }))
 
-const inputOf = ({ parameters = [], requestBody }: Operation) =>
+const inputOf = ({ parameters = [], requestBody }: OpenApiOperation) =>
   objectOf([
     ...parameters.map(one => ({ ...one, name: `${one.in} ${one.name}` })),
     ...partsOf('body', requestBody),
   ])
 
-const answersOf = ({ responses }: Operation) =>
+const answersOf = ({ responses }: OpenApiOperation) =>
   objectOf(Object.entries(responses).flatMap(([status, body]) => partsOf(status, body)))
 
 const formsOf = (schema: Schema): Schema[] => (schema.anyOf ?? schema.oneOf)?.flatMap(formsOf) ?? [schema]

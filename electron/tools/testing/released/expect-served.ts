@@ -6,17 +6,17 @@ import type { App } from '../../../application/startup'
 import { programAt } from '../api-venue'
 import { firstOf } from '../foyer'
 import { smallVenue } from '../venue'
-import { guestOf, type Served } from './serve-audience'
+import { guestOf, type KioskTestServer } from './serve-audience'
 
 /** Checks that everybody whom `serveAudience` served finds their things again. @param page an admin's */
-export async function expectServed(app: App, page: TerminalClient, served: Served): Promise<void> {
+export async function expectServed(app: App, page: TerminalClient, served: KioskTestServer): Promise<void> {
   await expectCustomers(page, served)
   await expectGuests(app, served)
   await expectProgram(page, served)
   await expectPromoter(app, served)
 }
 
-async function expectCustomers(page: TerminalClient, { customer, erased }: Served) {
+async function expectCustomers(page: TerminalClient, { customer, erased }: KioskTestServer) {
   expect(await page.customerRecords.read({ username: customer.username })).toMatchObject({
     person: { name: 'Ada', accessNeeds: 'No stairs', consents: { newsletter: { isGiven: true } } },
     household: [{ name: 'Ben' }],
@@ -29,7 +29,7 @@ async function expectCustomers(page: TerminalClient, { customer, erased }: Serve
   expect((await page.customerRecords.read({ username: erased })).person).toHaveProperty('erasedAt')
 }
 
-async function expectGuests(app: App, { visitor: guest, imported }: Served) {
+async function expectGuests(app: App, { visitor: guest, imported }: KioskTestServer) {
   const window = guestOf(app)
   expect(await window.find({ codes: [guest.code] })).toMatchObject({ status: 'reserved' })
   await window.signIn(guest.account)
@@ -42,7 +42,7 @@ async function expectGuests(app: App, { visitor: guest, imported }: Served) {
 }
 
 /** The server listens again, the key works, and a repeated call sells nothing new. */
-async function expectProgram(page: TerminalClient, { program }: Served) {
+async function expectProgram(page: TerminalClient, { program }: KioskTestServer) {
   const addresses = async () => (await firstOf(page.venueServer.state())).addresses
   await expect.poll(addresses, { timeout: 10_000 }).toHaveLength(1)
   const call = programAt((await addresses()).join() + apiPrefix, program)
@@ -51,7 +51,7 @@ async function expectProgram(page: TerminalClient, { program }: Served) {
   })
 }
 
-async function expectPromoter(app: App, { organiser: { account, eventId } }: Served) {
+async function expectPromoter(app: App, { organiser: { account, eventId } }: KioskTestServer) {
   const own: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
   await own.session.signIn(account)
   expect(await own.ownEvents.read({ eventId })).toMatchObject({

@@ -22,7 +22,7 @@ import { admin, sellSeats } from '../printing-till'
 import { cash, newSale, seats } from '../terminal'
 import { openSmallVenue, smallVenue } from '../venue'
 import { type Season, sellSeason } from './sell-season'
-import { type Served, serveAudience } from './serve-audience'
+import { type KioskTestServer, serveAudience } from './serve-audience'
 
 /** What the release itself read in its folder. */
 export interface Expected {
@@ -31,7 +31,7 @@ export interface Expected {
   orders: number
   kept: Record<string, number>
   /** From release 0.10.0 on. */
-  served?: Served
+  served?: KioskTestServer
   /** From release 0.11.0 on. */
   season?: Season
 }

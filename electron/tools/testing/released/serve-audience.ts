@@ -16,7 +16,7 @@ import { ticketcdData } from '../ticketcd-data'
 import { smallVenue } from '../venue'
 
 /** What a later release needs in order to go on where this one stopped. Every secret in it opens only its folder. */
-export type Served = Awaited<ReturnType<typeof serveAudience>>
+export type KioskTestServer = Awaited<ReturnType<typeof serveAudience>>
 
 const { eventId, floor } = smallVenue
 const password = 'correct horse'

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, describe, inject } from 'vitest'
 import { Windows } from './windows'
 
-export type { Ended, Program } from './program'
-export { startTill, type Till } from './till'
+export type { ProgramExit, WineProgram } from './program'
+export { startTill, type WineTill } from './till'
 export { Windows }
 
 /** A group of tests that share a fresh Windows. Without Wine they are skipped, and the title says why. */

@@ -4,26 +4,26 @@ import { once } from 'node:events'
 import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-export interface Ended {
+export interface ProgramExit {
   /** Null after a signal. */
   status: number | null
   stdout: string
   stderr: string
 }
 
-export interface Program {
+export interface WineProgram {
   /** What it has written so far, to both streams. */
   output(): string
   hasEnded(): boolean
-  ended: Promise<Ended>
+  ended: Promise<ProgramExit>
   /** Presses Ctrl+C, and waits for the end. */
-  stop(): Promise<Ended>
+  stop(): Promise<ProgramExit>
   /** Ends it as the Task Manager does. */
-  kill(): Promise<Ended>
+  kill(): Promise<ProgramExit>
 }
 
 /** Starts a program under Wine. Its output goes to files in `folder`, because Node cannot use Linux's pipes there. */
-export function startProgram(args: string[], env: NodeJS.ProcessEnv, folder: string): Program {
+export function startProgram(args: string[], env: NodeJS.ProcessEnv, folder: string): WineProgram {
   const paths = [join(folder, `${randomUUID()}.out`), join(folder, `${randomUUID()}.err`)]
   const files = paths.map(path => openSync(path, 'a'))
   const child = spawn('wine', args, { env, cwd: folder, stdio: ['ignore', ...files] })

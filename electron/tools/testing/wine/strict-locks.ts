@@ -8,12 +8,12 @@ import type { FileHandle } from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
 
 type File = fs.PathLike | number | FileHandle
-type Range = [start: number, end: number]
+type LockRange = [start: number, end: number]
 /** Throws if a call with these arguments would touch locked bytes. */
-type Check = (...args: never[]) => void
+type LockCheck = (...args: never[]) => void
 
 const { readFileSync } = fs
-const wholeFile: Range = [0, Number.POSITIVE_INFINITY]
+const wholeFile: LockRange = [0, Number.POSITIVE_INFINITY]
 
 function statsOf(file: File): fs.BigIntStats | undefined {
   const target = typeof file === 'object' && 'fd' in file ? file.fd : file
@@ -36,7 +36,7 @@ function refuseLocked(file: File, [start, end] = wholeFile): void {
 }
 
 /** The bytes that the arguments of `read` or `readv` ask for. Without a position, the reader is going through the whole file. */
-function rangeOf([target, second, length, position]: unknown[]): Range {
+function rangeOf([target, second, length, position]: unknown[]): LockRange {
   const options = (ArrayBuffer.isView(target) ? second : target) as fs.ReadSyncOptions | undefined
   const start = Number((Array.isArray(target) ? second : (position ?? options?.position)) ?? -1)
   const size = [length, options?.length, (target as Buffer | undefined)?.byteLength].find(Number.isInteger)
@@ -47,14 +47,14 @@ function rangeOf([target, second, length, position]: unknown[]): Range {
 const checkPart = (file: File, ...args: unknown[]) => refuseLocked(file, rangeOf(args))
 const checkWhole = (file: File) => refuseLocked(file)
 
-type Call = (...args: never[]) => unknown
+type NativeFunction = (...args: never[]) => unknown
 
 function intercept(
   owner: object,
   name: string,
   around: (call: () => unknown, args: never[]) => unknown,
 ): void {
-  const apply = (original: Call, self: unknown, args: never[]) =>
+  const apply = (original: NativeFunction, self: unknown, args: never[]) =>
     around(() => original.apply(self, args), args)
   Reflect.set(owner, name, new Proxy(Reflect.get(owner, name), { apply }))
 }
@@ -62,7 +62,7 @@ function intercept(
 function guard(
   owner: object,
   name: string,
-  check: Check,
+  check: LockCheck,
   fail: (error: unknown, args: unknown[]) => unknown,
 ) {
   intercept(owner, name, (call, args) => {
@@ -79,7 +79,7 @@ const byThrowing = (error: unknown) => {
   throw error
 }
 const byRejecting = (error: unknown) => Promise.reject(error)
-const byCallback = (error: unknown, args: unknown[]) => process.nextTick(args.at(-1) as Call, error)
+const byCallback = (error: unknown, args: unknown[]) => process.nextTick(args.at(-1) as NativeFunction, error)
 
 // Streams call `read`, and the asynchronous `cp` calls `copyFile`.
 const checks = { read: checkPart, readv: checkPart, readFile: checkWhole, copyFile: checkWhole }

@@ -10,10 +10,10 @@ import { admin, patiently } from '../packages/user'
 import { cash, newSale, seats } from '../terminal'
 import { openSmallVenue } from '../venue'
 import { openWindow } from '../window'
-import type { Program } from './program'
+import type { WineProgram } from './program'
 import type { Windows } from './windows'
 
-export interface Till extends Program {
+export interface WineTill extends WineProgram {
   address: string
   endpoints: string[]
   /** Calls the till's procedures, as its page does. */
@@ -34,11 +34,11 @@ export async function startTill(
   windows: Windows,
   dataDir: string,
   command = windows.command(),
-): Promise<Till> {
+): Promise<WineTill> {
   const program = windows.start([...command, '--headless', '--nodes', '1', '--data-dir', dataDir])
   const reach = async () => {
     const record = await readFile(join(windows.path(dataDir), 'run.json'), 'utf8')
-    const { address, endpoints } = JSON.parse(record) as Pick<Till, 'address' | 'endpoints'>
+    const { address, endpoints } = JSON.parse(record) as Pick<WineTill, 'address' | 'endpoints'>
     if (!endpoints) throw new Error('The cluster has not started.')
     const { terminal, close } = await openWindow(address)
     await terminal.system.welcome().catch(error => close().then(() => Promise.reject(error)))

@@ -7,7 +7,7 @@ import { basename, join, win32 } from 'node:path'
 import { inject } from 'vitest'
 import { programName } from '../../../platform/installation'
 import { bundle } from './bundle'
-import { type Ended, type Program, startProgram } from './program'
+import { type ProgramExit, type WineProgram, startProgram } from './program'
 
 type Environment = Record<string, string>
 
@@ -19,7 +19,7 @@ export class Windows {
   readonly userFolder = `C:\\users\\${userInfo().username}`
   /** Added to the environment of each program that starts from now on, such as `CUPS_SERVER`. */
   readonly env: Environment = {}
-  private readonly started: Program[] = []
+  private readonly started: WineProgram[] = []
 
   async create(): Promise<void> {
     const wine = inject('wine')
@@ -38,13 +38,13 @@ export class Windows {
   }
 
   /** Starts any Windows program, such as `['reg', 'query', key]`. */
-  start(commandLine: string[], env: Environment = {}): Program {
+  start(commandLine: string[], env: Environment = {}): WineProgram {
     const program = startProgram(commandLine, { ...this.environment(), ...env }, this.path('C:\\output'))
     this.started.push(program)
     return program
   }
 
-  run(commandLine: string[], env?: Environment): Promise<Ended> {
+  run(commandLine: string[], env?: Environment): Promise<ProgramExit> {
     return this.start(commandLine, env).ended
   }
 

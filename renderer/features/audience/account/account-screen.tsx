@@ -1,6 +1,6 @@
 import { LogOut } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { GuestProfile } from '#shared/audience/contract'
+import type { CustomerProfile } from '#shared/audience/contract'
 import { Choices, Heading, Key, Sheet } from '../parts/controls'
 import { readLists, useLists } from '../state/customer'
 import { leave } from '../state/visit'
@@ -12,7 +12,7 @@ import { OwnData, Profile } from './profile'
 const parts = ['purchases', 'favourites', 'notifications', 'profile', 'data'] as const
 
 /** The pages of a customer who is signed in. */
-export function AccountScreen({ customer }: { customer: GuestProfile }) {
+export function AccountScreen({ customer }: { customer: CustomerProfile }) {
   const [part, setPart] = useState<(typeof parts)[number]>('purchases')
   const unread = useLists(state => state.messages.filter(message => !message.read).length)
   useEffect(() => void readLists(), [])

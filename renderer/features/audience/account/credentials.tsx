@@ -1,4 +1,4 @@
-import type { GuestProfile } from '#shared/audience/contract'
+import type { CustomerProfile } from '#shared/audience/contract'
 import { useForm } from '../../../ui/use-form'
 import { Key } from '../parts/controls'
 import { Field, Form, problemsIn } from '../parts/form'
@@ -8,7 +8,7 @@ import { emailField, emailProblem, newPasswordField, newPasswordProblem, passwor
 import { askForCode, confirmOwnAddress } from './steps'
 
 /** Stands above an account until its address is confirmed. */
-export function Unconfirmed({ customer }: { customer: GuestProfile }) {
+export function Unconfirmed({ customer }: { customer: CustomerProfile }) {
   const say = text.mailedCode
   return (
     <div className="flex flex-wrap items-center gap-3 rounded-card border border-warn-line bg-warn-soft p-3">
@@ -40,7 +40,7 @@ export function ChangePassword() {
 }
 
 /** The old address stays until the new one's code is typed. */
-export function ChangeAddress({ customer }: { customer: GuestProfile }) {
+export function ChangeAddress({ customer }: { customer: CustomerProfile }) {
   const say = text.credentials
   const form = useForm({
     blank: () => ({ email: '', password: '' }),

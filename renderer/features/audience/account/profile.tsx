@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
-import type { GuestProfile } from '#shared/audience/contract'
+import type { CustomerProfile } from '#shared/audience/contract'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { phoneNumber } from '#shared/customers/phone-number'
 import { classes } from '../../../ui/classes'
@@ -13,7 +13,7 @@ import { boxOffice, leave, showIn, tellFailure, useVisit, useWelcome, useWindow 
 import { text } from '../words'
 import { ChangeAddress, ChangePassword } from './credentials'
 
-export function Profile({ customer }: { customer: GuestProfile }) {
+export function Profile({ customer }: { customer: CustomerProfile }) {
   const { sendsCodes } = useWelcome()
   const [name, setName] = useState(customer.name)
   const [phone, setPhone] = useState(customer.phone ?? '')

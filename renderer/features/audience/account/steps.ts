@@ -1,13 +1,13 @@
 /* The ways between signing in, a mailed code, and the page that the guest came from. */
 
-import type { GuestProfile } from '#shared/audience/contract'
+import type { CustomerProfile } from '#shared/audience/contract'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal } from '#shared/contract/refusals'
-import type { View } from '../state/address'
+import type { KioskView } from '../state/address'
 import { boxOffice, go, showIn, tellFailure, useVisit, useWindow } from '../state/visit'
 
-export type CodeView = Extract<View, { is: 'code' }>
-type Asked = Omit<CodeView, 'is' | 'backTo'>
+export type CodeView = Extract<KioskView, { is: 'code' }>
+type CodePrompt = Omit<CodeView, 'is' | 'backTo'>
 
 function eventBehind(): string | undefined {
   const { view, basket } = useVisit.getState()
@@ -24,21 +24,21 @@ export function goBack(): void {
 }
 
 /** Goes on in the customer's language. */
-export function greet({ language }: GuestProfile): void {
+export function greet({ language }: CustomerProfile): void {
   const own = knownLanguage(language)
   if (own) void showIn(own)
   goBack()
 }
 
-export const goToCode = (asked: Asked): void => go({ is: 'code', ...asked, backTo: eventBehind() })
+export const goToCode = (asked: CodePrompt): void => go({ is: 'code', ...asked, backTo: eventBehind() })
 
-export const sendCode = ({ purpose, email }: Asked, password?: string) =>
+export const sendCode = ({ purpose, email }: CodePrompt, password?: string) =>
   purpose === 'address'
     ? boxOffice.sendAddressCode({ email, password })
     : boxOffice.sendPasswordCode({ email, language: useWindow.getState().language })
 
 /** Has a code sent, and shows its field. That also opens when it is too soon for another, because the last one counts. */
-export async function askForCode(asked: Asked, password?: string): Promise<void> {
+export async function askForCode(asked: CodePrompt, password?: string): Promise<void> {
   const { guests } = useWindow.getState()
   const pause = await sendCode(asked, password).then(
     () => undefined,
@@ -49,5 +49,5 @@ export async function askForCode(asked: Asked, password?: string): Promise<void>
   if (pause) tellFailure(pause)
 }
 
-export const confirmOwnAddress = ({ email = '' }: GuestProfile) =>
+export const confirmOwnAddress = ({ email = '' }: CustomerProfile) =>
   askForCode({ purpose: 'address', email }).catch(tellFailure)

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, Clock, CreditCard, X } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useState } from 'react'
-import type { GuestBasket, GuestTicket } from '#shared/audience/contract'
+import type { CustomerBasket, CustomerTicket } from '#shared/audience/contract'
 import { reservedUntilMs } from '#shared/audience/reserved-until'
 import type { TicketType } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
@@ -78,10 +78,10 @@ export function WithBasket({ top, types = [], warning, needsRoom = true, childre
 }
 
 /** The ticket types and the places, each once. */
-const inShort = (lines: readonly GuestTicket[]) =>
+const inShort = (lines: readonly CustomerTicket[]) =>
   [...new Set([...lines.map(line => named(line.ticketName)), ...lines.map(placeOf)])].join('; ')
 
-function Ticket(props: { line: GuestTicket; types: readonly TicketType[]; currency: string }) {
+function Ticket(props: { line: CustomerTicket; types: readonly TicketType[]; currency: string }) {
   const { line, types, currency } = props
   const type = types.find(type => type.eventId === line.eventId && type.type === line.ticketType)
   const prices = line.party || line.fromCount ? [] : (type?.prices.filter(isForOne) ?? [])
@@ -116,7 +116,7 @@ function Ticket(props: { line: GuestTicket; types: readonly TicketType[]; curren
   )
 }
 
-function Checkout({ basket, children }: { basket: GuestBasket; children: ReactNode }) {
+function Checkout({ basket, children }: { basket: CustomerBasket; children: ReactNode }) {
   const { lines, totalMinor, feeMinor, currency } = basket
   const welcome = useWelcome()
   const { pays, rules } = welcome

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { type Line, repriced, toggled, withBest, withMore, without } from './requests'
+import { type KioskBasketLine, repriced, toggled, withBest, withMore, without } from './requests'
 
 const stalls = { eventId: 'play', type: 'stalls', sells: { by: 'zones' as const, zones: ['A'] } }
 const floor = { eventId: 'club', type: 'floor', sells: { by: 'area' as const, areaId: 'floor' } }
 const adult = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
 const child = { ...adult, priceType: 'child' }
 
-const seat = (slot: number, more: Partial<Line> = {}): Line => ({
+const seat = (slot: number, more: Partial<KioskBasketLine> = {}): KioskBasketLine => ({
   eventId: 'play',
   areaId: 'hall',
   slot,

@@ -1,29 +1,29 @@
 /* Each function takes the basket's tickets, and gives all that the basket is to hold after one touch. */
-import type { GuestTicket } from '#shared/audience/contract'
+import type { CustomerTicket } from '#shared/audience/contract'
 import type { Price, TicketType } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 
-export type Line = Pick<
-  GuestTicket,
+export type KioskBasketLine = Pick<
+  CustomerTicket,
   'eventId' | 'areaId' | 'slot' | 'placeLabel' | 'ticketType' | 'priceType' | 'party' | 'fromCount'
 >
-type Lines = readonly Line[]
+type Lines = readonly KioskBasketLine[]
 type Type = Pick<TicketType, 'eventId' | 'type' | 'sells'>
-type Seat = Omit<Extract<Wanted, { pick: 'slot' }>, 'pick'>
+type RequestedSeat = Omit<Extract<PlaceSelection, { pick: 'slot' }>, 'pick'>
 
-const isOf = ({ eventId, type }: Type, line: Line) => line.eventId === eventId && line.ticketType === type
-const isAt = (a: Seat, b: Seat) => a.eventId === b.eventId && a.areaId === b.areaId && a.slot === b.slot
-const isAlike = (a: Line, b: Line) =>
+const isOf = ({ eventId, type }: Type, line: KioskBasketLine) => line.eventId === eventId && line.ticketType === type
+const isAt = (a: RequestedSeat, b: RequestedSeat) => a.eventId === b.eventId && a.areaId === b.areaId && a.slot === b.slot
+const isAlike = (a: KioskBasketLine, b: KioskBasketLine) =>
   a.eventId === b.eventId && a.ticketType === b.ticketType && a.priceType === b.priceType
 
 /** The basket's tickets of one type at one price. */
-export const linesAt = (lines: Lines, type: Type, { priceType }: Price): Line[] =>
+export const linesAt = (lines: Lines, type: Type, { priceType }: Price): KioskBasketLine[] =>
   lines.filter(line => isOf(type, line) && line.priceType === priceType)
 
 /** The same seats, and as many standing places. */
-function kept(lines: Lines): Wanted[] {
-  return lines.flatMap((line): Wanted[] => {
+function kept(lines: Lines): PlaceSelection[] {
+  return lines.flatMap((line): PlaceSelection[] => {
     const { eventId, areaId, slot, ticketType, priceType } = line
     if (seatOf(line.placeLabel)) return [{ pick: 'slot', eventId, areaId, slot, ticketType, priceType }]
     const alike = lines.filter(other => isAlike(line, other))
@@ -32,7 +32,7 @@ function kept(lines: Lines): Wanted[] {
 }
 
 /** Standing places, or the best seats together. `before` are the prices of seats that are to sit with them. */
-function found(type: Type, priceType: string, count: number, before: string[] = []): Wanted {
+function found(type: Type, priceType: string, count: number, before: string[] = []): PlaceSelection {
   const of = { eventId: type.eventId, ticketType: type.type }
   if (type.sells.by === 'area') return { pick: 'any', ...of, priceType, count }
   const priceTypes = [...before, ...Array.from({ length: count }, () => priceType)]
@@ -40,7 +40,7 @@ function found(type: Type, priceType: string, count: number, before: string[] = 
 }
 
 /** `count` places in place of all that the basket has for this event. */
-export const withBest = (lines: Lines, type: Type, { priceType }: Price, count: number): Wanted[] => [
+export const withBest = (lines: Lines, type: Type, { priceType }: Price, count: number): PlaceSelection[] => [
   ...kept(lines.filter(line => line.eventId !== type.eventId)),
   found(type, priceType, count),
 ]
@@ -49,15 +49,15 @@ export const withBest = (lines: Lines, type: Type, { priceType }: Price, count: 
  * One more ticket, or as many as the price needs. The seats of this type are chosen again so that all sit together,
  * unless the guest has picked them.
  */
-export function withMore(lines: Lines, type: Type, price: Price, isPicked: boolean): Wanted[] {
+export function withMore(lines: Lines, type: Type, price: Price, isPicked: boolean): PlaceSelection[] {
   const count = price.party ?? Math.max(1, (price.fromCount ?? 0) - linesAt(lines, type, price).length)
-  const moves = (line: Line) => type.sells.by === 'zones' && !isPicked && isOf(type, line)
+  const moves = (line: KioskBasketLine) => type.sells.by === 'zones' && !isPicked && isOf(type, line)
   const before = lines.filter(moves).map(line => line.priceType)
   return [...kept(lines.filter(line => !moves(line))), found(type, price.priceType, count, before)]
 }
 
 /** Without this ticket, and without those whose price needs it. */
-export function without(lines: Lines, ticket: Seat | undefined): Wanted[] {
+export function without(lines: Lines, ticket: RequestedSeat | undefined): PlaceSelection[] {
   const line = ticket && lines.find(line => isAt(line, ticket))
   if (!line) return kept(lines)
   const { party = 1, fromCount = 0 } = line
@@ -68,8 +68,8 @@ export function without(lines: Lines, ticket: Seat | undefined): Wanted[] {
 }
 
 /** With this seat if the basket lacks it, and otherwise without. */
-export const toggled = (lines: Lines, seat: Seat): Wanted[] =>
+export const toggled = (lines: Lines, seat: RequestedSeat): PlaceSelection[] =>
   lines.some(line => isAt(line, seat)) ? without(lines, seat) : [...kept(lines), { pick: 'slot', ...seat }]
 
-export const repriced = (lines: Lines, ticket: Seat, priceType: string): Wanted[] =>
+export const repriced = (lines: Lines, ticket: RequestedSeat, priceType: string): PlaceSelection[] =>
   kept(lines.map(line => (isAt(line, ticket) ? { ...line, priceType } : line)))

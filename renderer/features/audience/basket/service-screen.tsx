@@ -9,18 +9,18 @@ import {
   Ticket,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { GuestOrder } from '#shared/audience/contract'
+import type { CustomerOrder } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { Heading, Key } from '../parts/controls'
 import { OrderCard } from '../parts/order-card'
 import { StaffCode } from '../parts/trouble-words'
 import { finish } from '../state/service'
-import { boxOffice, type Service, tellFailure, useVisit } from '../state/visit'
-import { outOfOrder, type Trouble } from '../troubles'
+import { boxOffice, type KioskServiceState, tellFailure, useVisit } from '../state/visit'
+import { outOfOrder, type KioskError } from '../troubles'
 import { momentOf, money, text } from '../words'
 
 /** Paying, printing, and how it ended. */
-export function ServiceScreen({ service }: { service: Service }) {
+export function ServiceScreen({ service }: { service: KioskServiceState }) {
   if (service.is === 'working') return <Working />
   const order = 'order' in service ? service.order : undefined
   const { icon, words } = endingOf(service.is, order)
@@ -40,7 +40,7 @@ export function ServiceScreen({ service }: { service: Service }) {
   )
 }
 
-function endingOf(is: Service['is'], order?: GuestOrder): { icon: LucideIcon; words: Trouble } {
+function endingOf(is: KioskServiceState['is'], order?: CustomerOrder): { icon: LucideIcon; words: KioskError } {
   const tickets = order?.lines.length ?? 0
   if (is === 'slip' && order?.reservedUntil)
     return { icon: ReceiptText, words: text.service.slip(tickets, momentOf(order.reservedUntil)) }
@@ -65,7 +65,7 @@ function Working() {
   )
 }
 
-function Stage(props: { icon: LucideIcon; words: Trouble; beside?: ReactNode; children?: ReactNode }) {
+function Stage(props: { icon: LucideIcon; words: KioskError; beside?: ReactNode; children?: ReactNode }) {
   const { icon: Icon, words, beside, children } = props
   return (
     <div className="grid min-h-0 grow grid-cols-1 overflow-y-auto p-4">

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { readCollectCode } from '#shared/audience/collect-code'
-import type { Scan } from '../../../ui/scanner/bursts'
+import type { ScannerBurst } from '../../../ui/scanner/bursts'
 import { readingsOf } from '../../../ui/scanner/strokes'
 import { useScans } from '../../../ui/scanner/use-scans'
 import { collect } from '../state/service'
@@ -9,9 +9,9 @@ import { leave, useVisit } from '../state/visit'
 /** A scanner reads a code again and again while it is held there. */
 const sameScanMs = 5_000
 
-const codesIn = ({ codes }: Scan) => readingsOf(codes[0] ?? []).map(({ text }) => text.slice(0, 400))
+const codesIn = ({ codes }: ScannerBurst) => readingsOf(codes[0] ?? []).map(({ text }) => text.slice(0, 400))
 
-const isCollectCode = (_field: unknown, scan: Scan) => codesIn(scan).some(readCollectCode)
+const isCollectCode = (_field: unknown, scan: ScannerBurst) => codesIn(scan).some(readCollectCode)
 
 /** On every screen of the foyer, a scanned code collects its order without a touch. No field keeps the code. */
 export function useScanner(): void {

@@ -6,12 +6,12 @@ import { Key } from '../parts/controls'
 import { choose } from '../state/basket'
 import { useWelcome } from '../state/visit'
 import { money, named, text } from '../words'
-import type { Sale } from './use-inventory'
+import type { KioskSale } from './use-inventory'
 
 const counts = [1, 2, 3, 4, 5]
 
 /** One touch for the best places: of the first ticket type that has enough, at its usual price. */
-export function HowMany({ sale, onBest }: { sale: Sale; onBest(isSeated: boolean): void }) {
+export function HowMany({ sale, onBest }: { sale: KioskSale; onBest(isSeated: boolean): void }) {
   const { placesAtMost } = useWelcome().rules
   const { event, stocks, lines } = sale
   const stockFor = (count: number) =>

@@ -5,10 +5,10 @@ import { linesAt, withMore, without } from '../basket/requests'
 import { cardLook, Key } from '../parts/controls'
 import { choose } from '../state/basket'
 import { money, named, text } from '../words'
-import type { Sale, Stock } from './use-inventory'
+import type { KioskSale, Stock } from './use-inventory'
 
 interface PricesProps {
-  sale: Sale
+  sale: KioskSale
   /** The guest has picked seats, which then stay where they are. */
   isPicked: boolean
 }

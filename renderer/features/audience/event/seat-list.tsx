@@ -2,16 +2,16 @@ import { useState } from 'react'
 import { standingOf } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
-import { labelOf, type PlanRow, seatAt } from '../../../seat-plan/plan'
+import { labelOf, type SeatPlanRow, seatAt } from '../../../seat-plan/plan'
 import { Empty, Key, Picker } from '../parts/controls'
 import { money, named, text } from '../words'
 import { isOpen, noteOn, type SeatsProps, ticketFor } from './seats'
-import type { Sale } from './use-inventory'
+import type { KioskSale } from './use-inventory'
 
-const seatsOf = ({ first, count }: PlanRow) => Array.from({ length: count }, (_, place) => first + place)
+const seatsOf = ({ first, count }: SeatPlanRow) => Array.from({ length: count }, (_, place) => first + place)
 
 /** The row of the guest's first seat, or else the first row with a free one. */
-function firstRow({ plan, board, lines }: Sale): number {
+function firstRow({ plan, board, lines }: KioskSale): number {
   const own = lines[0] && seatAt(plan, lines[0])
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
 }
@@ -25,7 +25,7 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
   const row = plan.rows[chosen] ?? plan.rows[0]
   useBoard(board, () => row && standingOf(board, row.first, row.count))
   if (!row) return null
-  const freeIn = (planRow: PlanRow) => seatsOf(planRow).filter(index => board.looks[index] === look.free).length
+  const freeIn = (planRow: SeatPlanRow) => seatsOf(planRow).filter(index => board.looks[index] === look.free).length
   const seats = seatsOf(row).filter(index => index === touched || isOpen(sale, index))
   return (
     <>

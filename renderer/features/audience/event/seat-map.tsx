@@ -15,7 +15,7 @@ import { useWindow } from '../state/visit'
 import { money, named, text } from '../words'
 import { Swatch } from './prices'
 import type { SeatsProps } from './seats'
-import type { Sale } from './use-inventory'
+import type { KioskSale } from './use-inventory'
 
 /** The hit radius of a touch around a seat's centre, in pitches. */
 const hitReach = 0.7
@@ -83,7 +83,7 @@ function Canvas({ sale: { plan, grid, board, lines, zoneColours }, onSeat }: Sea
   )
 }
 
-function Legend({ sale: { stocks, event } }: { sale: Sale }) {
+function Legend({ sale: { stocks, event } }: { sale: KioskSale }) {
   const zones = stocks.flatMap(({ type, colour }) =>
     colour === undefined
       ? []

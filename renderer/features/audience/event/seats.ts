@@ -5,25 +5,25 @@ import { catalogue } from '../../../ui/text/language'
 import { toggled } from '../basket/requests'
 import { choose } from '../state/basket'
 import { named } from '../words'
-import type { Sale } from './use-inventory'
+import type { KioskSale } from './use-inventory'
 
 export interface SeatsProps {
-  sale: Sale
+  sale: KioskSale
   onSeat(index: number): void
 }
 
 /** Whether a seat is free, or in this guest's basket. */
-export const isOpen = ({ board }: Sale, index: number): boolean =>
+export const isOpen = ({ board }: KioskSale, index: number): boolean =>
   board.looks[index] === look.free || board.looks[index] === look.ours
 
 /** The ticket type that sells a seat, and its usual price. */
-export function ticketFor({ plan, soldAs }: Sale, index: number) {
+export function ticketFor({ plan, soldAs }: KioskSale, index: number) {
   const type = soldAs[plan.zone[index] ?? -1]?.type
   return type && { type, price: priceFor(type) }
 }
 
 /** What is special about a seat, such as a restricted view; empty for most. */
-export function noteOn({ plan }: Sale, index: number): string {
+export function noteOn({ plan }: KioskSale, index: number): string {
   const kind = catalogue.counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
   return [kind, named(marksOf(plan, index).viewNote ?? '')].filter(Boolean).join(': ')
 }
@@ -32,7 +32,7 @@ export function noteOn({ plan }: Sale, index: number): string {
 const doubleTouchMs = 500
 let last = { index: -1, at: 0 }
 
-export function toggleSeat(sale: Sale, index: number): void {
+export function toggleSeat(sale: KioskSale, index: number): void {
   const ticket = ticketFor(sale, index)
   if (!ticket || !isOpen(sale, index)) return
   if (last.index === index && performance.now() - last.at < doubleTouchMs) return

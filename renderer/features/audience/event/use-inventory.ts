@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { Inventory, InventoryChange } from '#shared/events/contract'
-import { type Offer, offerForZone, offersOf, placesOf } from '../../../sale/rules/offers'
+import { type TicketOffer, offerForZone, offersOf, placesOf } from '../../../sale/rules/offers'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { type Board, createBoard } from '../../../seat-map/occupancy/board'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
@@ -30,12 +30,12 @@ export function useInventory(eventId: string): PlannedInventory | 'gone' | undef
 }
 
 /** A ticket type with its free places, and the colour of its seats if it has any. */
-export interface Stock extends Offer {
+export interface Stock extends TicketOffer {
   left: number
   colour: number | undefined
 }
 
-export type Sale = ReturnType<typeof useSale>
+export type KioskSale = ReturnType<typeof useSale>
 
 /** What a venue has on sale now, and how each seat looks to this guest. */
 export function useSale(inventory: PlannedInventory) {
@@ -74,7 +74,7 @@ export function useSale(inventory: PlannedInventory) {
   return { event, plan, grid, board, lines, stocks, soldAs, zoneColours }
 }
 
-function seatsLeft({ plan, zones }: Board, { type: { sells } }: Offer): number {
+function seatsLeft({ plan, zones }: Board, { type: { sells } }: TicketOffer): number {
   const isSold = (zone: number) => sells.by === 'zones' && sells.zones.includes(plan.zones[zone] ?? '')
   return zones.reduce((sum, { left }, zone) => sum + (isSold(zone) ? left : 0), 0)
 }

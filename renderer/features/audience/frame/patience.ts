@@ -1,5 +1,5 @@
-import type { View } from '../state/address'
-import type { Service } from '../state/visit'
+import type { KioskView } from '../state/address'
+import type { KioskServiceState } from '../state/visit'
 
 /** How long before the end the guest is asked whether they need more time. */
 const askBeforeMs = 30_000
@@ -16,16 +16,16 @@ export interface IdleStatus {
   deadlineAt: number | undefined
   /** A basket or a sign-in. */
   hasBegun: boolean
-  view: View['is']
-  service: Service['is'] | undefined
+  view: KioskView['is']
+  service: KioskServiceState['is'] | undefined
 }
 
 /** What ends next by itself, and when. Without `askAt`, nothing is lost by it. All times are of one clock. */
-export type Ending = { of: 'visit' | 'basket'; at: number; askAt?: number }
+export type KioskTimeout = { of: 'visit' | 'basket'; at: number; askAt?: number }
 
-export function nextEnding(status: IdleStatus): Ending | undefined {
+export function nextEnding(status: IdleStatus): KioskTimeout | undefined {
   const { isShared, idleMs, touchedAt, deadlineAt, hasBegun, view, service } = status
-  const ofBasket: Ending | undefined =
+  const ofBasket: KioskTimeout | undefined =
     deadlineAt === undefined || service
       ? undefined
       : { of: 'basket', at: deadlineAt, askAt: deadlineAt - askBeforeMs }

@@ -5,7 +5,7 @@ import { Key } from '../parts/controls'
 import { choose } from '../state/basket'
 import { boxOffice, isInFoyer, leave, tellFailure, useVisit, useWelcome } from '../state/visit'
 import { text } from '../words'
-import { type Ending, nextEnding } from './patience'
+import { type KioskTimeout, nextEnding } from './patience'
 
 /** Ends a visit that nobody goes on with. Before anything is lost, it asks, and gives more time. */
 export function StillThere() {
@@ -48,16 +48,16 @@ export function StillThere() {
   )
 }
 
-interface QuestionProps {
-  ending: Ending
+interface TimeoutPromptProps {
+  ending: KioskTimeout
   loses: 'basket' | 'visit' | 'screen'
   stay(): void
 }
 
-const From = ({ at, ...question }: QuestionProps & { at: number }) =>
+const From = ({ at, ...question }: TimeoutPromptProps & { at: number }) =>
   useCountdown(at) === 0 && <Question {...question} />
 
-function Question({ ending, loses, stay }: QuestionProps) {
+function Question({ ending, loses, stay }: TimeoutPromptProps) {
   const ref = useRef<HTMLDialogElement>(null)
   const id = useId()
   const leftMs = useCountdown(ending.at)

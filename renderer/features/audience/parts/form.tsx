@@ -2,7 +2,7 @@ import { type ComponentProps, type FormEvent, type ReactNode, useId } from 'reac
 import { classes } from '../../../ui/classes'
 import type { ActionState } from '../../../ui/use-action'
 import { useWelcome } from '../state/visit'
-import { type Trouble, troubleOf } from '../troubles'
+import { type KioskError, troubleOf } from '../troubles'
 import { cardLook, Key } from './controls'
 import { TroubleWords } from './trouble-words'
 
@@ -51,18 +51,18 @@ export function Field(props: InputProps & { label: string; hint?: string; error?
   )
 }
 
-interface FormProps {
+interface KioskFormProps {
   title: string
   /** The words on its button. */
   does: string
   kind?: 'primary' | 'danger'
   form: { submit(event: FormEvent<HTMLFormElement>): void; action?: { state: ActionState } }
-  explain?(failure: unknown): Trouble
+  explain?(failure: unknown): KioskError
   children: ReactNode
 }
 
 /** A card with fields, one button, and what went wrong. */
-export function Form({ title, does, kind = 'primary', form, explain = troubleOf, children }: FormProps) {
+export function Form({ title, does, kind = 'primary', form, explain = troubleOf, children }: KioskFormProps) {
   const state = form.action?.state
   return (
     <form

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { GuestOrder } from '#shared/audience/contract'
+import type { CustomerOrder } from '#shared/audience/contract'
 import { isRefusal } from '#shared/contract/refusals'
 import { useRead } from '../../../ui/use-latest'
 import { useRefresh } from '../state/refresh'
@@ -7,7 +7,7 @@ import { boxOffice } from '../state/visit'
 import { OwnOrder } from './own-order'
 
 /** The order of a code, kept fresh. One that is not found is left out. @param known is shown until the first answer */
-export function FoundOrder({ code, known }: { code: string; known?: GuestOrder }) {
+export function FoundOrder({ code, known }: { code: string; known?: CustomerOrder }) {
   // The till would take a refused code that is tried again for guessing.
   const isRefused = useRef(false)
   async function read() {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { comingIn } from '#shared/audience/coming'
-import type { GuestOrder } from '#shared/audience/contract'
+import type { CustomerOrder } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { QrCode } from '../../../ui/qr-code'
 import { keptCodes } from '../state/kept-codes'
@@ -10,7 +10,7 @@ import { cardLook } from './controls'
 import { Performance } from './performance'
 
 /** In a few words, where the order stands. */
-function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBack }: GuestOrder): string {
+function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBack }: CustomerOrder): string {
   const say = text.order
   if (performances.length === 0) return say.states[status]
   if (performances.every(({ state }) => state === 'cancelled')) return text.whyNot.cancelled
@@ -22,7 +22,7 @@ function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBa
 }
 
 interface OrderCardProps {
-  order: GuestOrder
+  order: CustomerOrder
   /** The guest goes on at the counter, which needs the order's number and not its code. */
   isForCounter?: boolean
   children?: ReactNode

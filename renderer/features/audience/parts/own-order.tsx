@@ -1,7 +1,7 @@
 import { Mail } from 'lucide-react'
 import { useState } from 'react'
 import { comingIn } from '#shared/audience/coming'
-import type { GuestOrder } from '#shared/audience/contract'
+import type { CustomerOrder } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { collect } from '../state/service'
 import { boxOffice, tellFailure, useWelcome } from '../state/visit'
@@ -10,9 +10,9 @@ import { Key } from './controls'
 import { OrderCard } from './order-card'
 
 /** An order, and what its owner can do with it here: collect it, pay for it, have it mailed, or cancel it. */
-export function OwnOrder({ order: found, canBeMailed }: { order: GuestOrder; canBeMailed?: boolean }) {
+export function OwnOrder({ order: found, canBeMailed }: { order: CustomerOrder; canBeMailed?: boolean }) {
   const { prints, pays } = useWelcome()
-  const [cancelled, setCancelled] = useState<GuestOrder>()
+  const [cancelled, setCancelled] = useState<CustomerOrder>()
   const [isAsked, setAsked] = useState(false)
   const [lastMail, setLastMail] = useState<{ mailedTo: string; of: string }>()
   const order = cancelled ?? found

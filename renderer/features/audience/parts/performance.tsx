@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import type { GuestOrder, GuestPerformance, GuestTicket } from '#shared/audience/contract'
+import type { CustomerOrder, CustomerPerformance, CustomerTicket } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { QrCode } from '../../../ui/qr-code'
 import { momentOf, money, named, text, timeOf } from '../words'
@@ -11,7 +11,7 @@ const joined = (parts: (string | false | undefined)[], by: string) =>
   [...new Set(parts)].filter(Boolean).join(by)
 
 /** One performance of an order: when and where it is, what has happened to it, and its tickets. */
-export function Performance({ order, performance }: { order: GuestOrder; performance: GuestPerformance }) {
+export function Performance({ order, performance }: { order: CustomerOrder; performance: CustomerPerformance }) {
   const { eventId, name, start, doors, place, state, movedFrom, reason, mayGiveUp } = performance
   const lines = order.lines.filter(line => line.eventId === eventId)
   const gone = order.goneLines.filter(line => line.eventId === eventId)
@@ -56,7 +56,7 @@ export function Performance({ order, performance }: { order: GuestOrder; perform
   )
 }
 
-function Row({ line, currency, isGone }: { line: GuestTicket; currency: string; isGone?: boolean }) {
+function Row({ line, currency, isGone }: { line: CustomerTicket; currency: string; isGone?: boolean }) {
   return (
     <li className="grid grid-cols-[1fr_auto] gap-x-3 text-ink-soft">
       <bdi className={classes('col-span-2 text-left', isGone ? 'line-through' : 'text-ink')}>
@@ -69,7 +69,7 @@ function Row({ line, currency, isGone }: { line: GuestTicket; currency: string; 
 }
 
 /** One code at a time, so that the door's scanner cannot read its neighbour. */
-function DoorTickets({ tickets }: { tickets: GuestOrder['lines'] }) {
+function DoorTickets({ tickets }: { tickets: CustomerOrder['lines'] }) {
   const [wanted, show] = useState(0)
   const last = tickets.length - 1
   const at = Math.min(wanted, last)

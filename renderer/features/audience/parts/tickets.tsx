@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
-import type { GuestTicket } from '#shared/audience/contract'
+import type { CustomerTicket } from '#shared/audience/contract'
 import { seatOf } from '#shared/halls/place-label'
 import { momentOf, named } from '../words'
 
-export const placeKey = ({ eventId, areaId, slot }: GuestTicket) => `${eventId} ${areaId} ${slot}`
+export const placeKey = ({ eventId, areaId, slot }: CustomerTicket) => `${eventId} ${areaId} ${slot}`
 
 /** `Stalls · Row F, seat 9`, or the name of a standing ticket. */
-export const placeOf = ({ areaName, placeLabel, ticketName }: GuestTicket): string =>
+export const placeOf = ({ areaName, placeLabel, ticketName }: CustomerTicket): string =>
   seatOf(placeLabel) ? `${named(areaName)} · ${named(placeLabel)}` : named(ticketName)
 
 /** Tickets under the names of their events. */
-export function ByEvent(props: { lines: GuestTicket[]; children: (line: GuestTicket) => ReactNode }) {
+export function ByEvent(props: { lines: CustomerTicket[]; children: (line: CustomerTicket) => ReactNode }) {
   const { lines, children } = props
   const firsts = lines.filter(line => lines.find(({ eventId }) => eventId === line.eventId) === line)
   return firsts.map(({ eventId, eventName, eventStart }) => (

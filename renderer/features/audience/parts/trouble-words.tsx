@@ -1,9 +1,9 @@
 import { useWindow } from '../state/visit'
-import type { Trouble } from '../troubles'
+import type { KioskError } from '../troubles'
 import { text } from '../words'
 
 /** What happened, what to do, and what to tell the staff. */
-export function TroubleWords({ trouble: { what, next, code } }: { trouble: Trouble }) {
+export function TroubleWords({ trouble: { what, next, code } }: { trouble: KioskError }) {
   return (
     <p className="min-w-0 grow">
       <strong className="font-semibold">{what}</strong> {next} {code && <StaffCode code={code} />}

@@ -1,5 +1,5 @@
 import { Heart } from 'lucide-react'
-import type { ListedEvent } from '#shared/audience/contract'
+import type { KioskEvent } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { cardLook } from '../parts/controls'
 import { useLists } from '../state/customer'
@@ -16,13 +16,13 @@ function posterOf(typeNumber: number): string {
   return `linear-gradient(135deg, oklch(0.44 0.11 ${hue}), oklch(0.28 0.07 ${hue + 20}))`
 }
 
-function warningOf({ status, left }: ListedEvent): string | undefined {
+function warningOf({ status, left }: KioskEvent): string | undefined {
   if (status !== 'on-sale') return text.whyNot[status === 'cancelled' ? 'cancelled' : 'closed']
   if (left <= 0) return text.soldOut
   return left <= fewPlaces ? text.onlyLeft(left) : undefined
 }
 
-export function EventCards({ events, withDay = false }: { events: ListedEvent[]; withDay?: boolean }) {
+export function EventCards({ events, withDay = false }: { events: KioskEvent[]; withDay?: boolean }) {
   const all = useEvents(state => state.events)
   const types = [...new Set([...(all?.values() ?? [])].map(({ type }) => type))].sort()
   return (
@@ -36,7 +36,7 @@ export function EventCards({ events, withDay = false }: { events: ListedEvent[];
   )
 }
 
-function EventCard({ event, withDay, poster }: { event: ListedEvent; withDay: boolean; poster: string }) {
+function EventCard({ event, withDay, poster }: { event: KioskEvent; withDay: boolean; poster: string }) {
   const { eventId, name, presenter, type, location, start, end, fromMinor, currency } = event
   const isFavourite = useLists(state => state.favourites.includes(eventId))
   const warning = warningOf(event)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { ListedEvent } from '#shared/audience/contract'
+import type { KioskEvent } from '#shared/audience/contract'
 import { byDay, listedAt, noFilter, passes } from './listing'
 
-const event = (name: string, start: string, end?: string): ListedEvent => ({
+const event = (name: string, start: string, end?: string): KioskEvent => ({
   eventId: name,
   name,
   start,

@@ -8,7 +8,7 @@ import { useEvents } from '../state/open-window'
 import { boxOffice, useVisit, useWelcome } from '../state/visit'
 import { dayOf, named, text } from '../words'
 import { EventCards } from './event-card'
-import { byDay, type Filter, type Listed, listedAt, noFilter, passes } from './listing'
+import { byDay, type Filter, type ProgrammeItem, listedAt, noFilter, passes } from './listing'
 
 const atOnce = 48
 
@@ -50,7 +50,7 @@ export function ProgrammeScreen() {
 }
 
 /** The till searches names, descriptions and days. The page adds the venue's own names in the guest's language. */
-function useMatches(words: string, eventCount: number): (listed: Listed) => boolean {
+function useMatches(words: string, eventCount: number): (listed: ProgrammeItem) => boolean {
   const { answer } = useRead(
     async () => (words ? new Set((await boxOffice.search({ text: words })).eventIds) : undefined),
     `${eventCount} ${words}`,
@@ -58,7 +58,7 @@ function useMatches(words: string, eventCount: number): (listed: Listed) => bool
   return ({ event }) => answer?.has(event.eventId) || answersTo(words, named(event.name))
 }
 
-function Filters({ all, filter }: { all: Listed[]; filter: Filter }) {
+function Filters({ all, filter }: { all: ProgrammeItem[]; filter: Filter }) {
   const say = text.programme
   const optionsOf = (every: string, names: string[]) => [
     ['', every] as const,

@@ -1,7 +1,7 @@
 import type { CodePurpose } from '#shared/accounts/code'
 import { accountPath, eventPath } from '#shared/audience/links'
 
-export type View =
+export type KioskView =
   | { is: 'programme' | 'collect' | 'account' }
   | { is: 'event'; eventId: string }
   /** Signing in, on the way back to an event. */
@@ -12,13 +12,13 @@ export type View =
    */
   | { is: 'code'; purpose: CodePurpose; email: string; name?: string; backTo?: string | undefined }
 
-export function pathOf(view: View): string {
+export function pathOf(view: KioskView): string {
   if ('eventId' in view) return eventPath(view.eventId)
   return view.is === 'account' ? accountPath : '/'
 }
 
 /** What this entry of the browser's history showed before, or else what its link asks for. */
-export function addressedView(): View | undefined {
+export function addressedView(): KioskView | undefined {
   if (history.state) return history.state
   const asked = new URLSearchParams(location.search)
   const eventId = asked.get('event')

@@ -1,5 +1,5 @@
-import type { GuestTicket } from '#shared/audience/contract'
-import type { Wanted } from '#shared/selling/contract'
+import type { CustomerTicket } from '#shared/audience/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { boxOffice, showBasket, tell, tellFailure, useVisit, useWindow } from './visit'
 
 let last = Promise.resolve()
@@ -14,7 +14,7 @@ export const chosen = (): Promise<void> => last
  * Changes the basket. Wishes are sent one after another, and each is made from the basket that the one before has left,
  * so quick touches add up.
  */
-export function choose(request: (lines: readonly GuestTicket[]) => Wanted[]): void {
+export function choose(request: (lines: readonly CustomerTicket[]) => PlaceSelection[]): void {
   const { guests } = useWindow.getState()
   const isStillHere = () => useWindow.getState().guests === guests
   waiting++

@@ -1,21 +1,21 @@
 import { create } from 'zustand'
-import type { CustomerWaitingListEntry, GuestMessage } from '#shared/audience/contract'
+import type { CustomerWaitingListEntry, CustomerMessage } from '#shared/audience/contract'
 import { connected } from '../../../stores/follow-feed'
 import { Disconnected } from '../../../transport/failures'
 import { useRefresh } from './refresh'
 import { boxOffice, tellFailure, useVisit, useWindow } from './visit'
 
-interface Lists {
+interface CustomerLists {
   favourites: string[]
   subscriptions: { eventId: string; limit?: number | undefined; waitsForPlaces?: boolean | undefined }[]
-  messages: GuestMessage[]
+  messages: CustomerMessage[]
   wishes: CustomerWaitingListEntry[]
 }
 
-const empty: Lists = { favourites: [], subscriptions: [], messages: [], wishes: [] }
+const empty: CustomerLists = { favourites: [], subscriptions: [], messages: [], wishes: [] }
 
 /** The lists of the customer who is signed in; empty while nobody is. */
-export const useLists = create<Lists>(() => empty)
+export const useLists = create<CustomerLists>(() => empty)
 
 /** Counts readings and sign-outs, so that a late answer is dropped. */
 let turn = 0

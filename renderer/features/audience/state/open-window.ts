@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { ListedEvent, Visit } from '#shared/audience/contract'
+import type { KioskEvent, KioskVisit } from '#shared/audience/contract'
 import { followFeed } from '../../../stores/follow-feed'
 import { followStates } from '../../../stores/follow-states'
 import { type Greet, startAudienceConnection, useConnection } from '../../../transport'
@@ -13,7 +13,7 @@ import { keepScreenOn } from './screen-on'
 import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit } from './visit'
 
 /** The programme by id; undefined until it is known. */
-export const useEvents = create<{ events?: ReadonlyMap<string, ListedEvent> }>(() => ({}))
+export const useEvents = create<{ events?: ReadonlyMap<string, KioskEvent> }>(() => ({}))
 
 /** The welcome has no feed, and a manager may change its rules or devices while the page stays open for days. */
 const welcomeEveryMs = 30_000
@@ -44,7 +44,7 @@ const greet: Greet = async ({ audience }) => {
   await takeWelcome(welcome)
 }
 
-function takeVisit({ basket, customer, paying, isPrinting }: Visit) {
+function takeVisit({ basket, customer, paying, isPrinting }: KioskVisit) {
   if (isLeaving()) return
   const before = useVisit.getState()
   if (before.basket && !basket && !before.service && !isChoosing())
@@ -54,7 +54,7 @@ function takeVisit({ basket, customer, paying, isPrinting }: Visit) {
 }
 
 function followProgramme() {
-  const withEvents = (known: Iterable<[string, ListedEvent]>, more: ListedEvent[]) =>
+  const withEvents = (known: Iterable<[string, KioskEvent]>, more: KioskEvent[]) =>
     new Map([...known, ...more.map(event => [event.eventId, event] as const)])
   followFeed({
     open: (resume, signal) => boxOffice.events({ resume }, { signal }),

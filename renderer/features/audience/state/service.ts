@@ -1,10 +1,10 @@
-import type { Served } from '#shared/audience/contract'
+import type { KioskSaleResult } from '#shared/audience/contract'
 import { isRefusal } from '#shared/contract/refusals'
 import { connected } from '../../../stores/follow-feed'
 import { Disconnected, isCertain } from '../../../transport/failures'
 import { notPaid } from '../troubles'
 import { text } from '../words'
-import { pathOf, type View } from './address'
+import { pathOf, type KioskView } from './address'
 import { chosen } from './basket'
 import { keepCode } from './kept-codes'
 import {
@@ -12,30 +12,30 @@ import {
   go,
   isInFoyer,
   leave,
-  type Service,
+  type KioskServiceState,
   tell,
   tellFailure,
   useVisit,
   useWindow,
 } from './visit'
 
-type Ending = Served | Service | undefined
+type KioskServiceResult = KioskSaleResult | KioskServiceState | undefined
 
 /** Covers the window while money or paper may move, and then says how that ended. A second touch does nothing. */
-async function serve(work: () => Promise<Ending>): Promise<void> {
+async function serve(work: () => Promise<KioskServiceResult>): Promise<void> {
   if (useVisit.getState().service) return
   useVisit.setState({ service: { is: 'working' }, notice: undefined })
   const service = await work().then(shown, failed)
   useVisit.setState({ service, touchedAt: performance.now() })
 }
 
-function shown(ending: Ending): Service | undefined {
+function shown(ending: KioskServiceResult): KioskServiceState | undefined {
   if (ending?.is !== 'not-paid') return ending
   tell(() => notPaid(ending.why))
   return undefined
 }
 
-function failed(failure: unknown): Service | undefined {
+function failed(failure: unknown): KioskServiceState | undefined {
   if (!isCertain(failure)) return { is: 'lost' }
   if (isRefusal(failure, 'NOT_FOUND')) tell(() => text.refused.noSuchOrder)
   else tellFailure(failure)
@@ -43,7 +43,7 @@ function failed(failure: unknown): Service | undefined {
 }
 
 /** Orders the basket, unless a wish that was still on its way has changed what the guest saw. */
-function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<Ending>) {
+function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<KioskServiceResult>) {
   const seen = useVisit.getState().basket
   return serve(async () => {
     await chosen()
@@ -73,7 +73,7 @@ export const reserve = () =>
     const { hasSlip, mailedTo, ...reserved } = await acrossBreak(() => boxOffice.reserve(input))
     keepCode(reserved.code)
     // A reload then shows the reservation, and not the event again.
-    const view: View = { is: useVisit.getState().customer ? 'account' : 'collect' }
+    const view: KioskView = { is: useVisit.getState().customer ? 'account' : 'collect' }
     if (!isInFoyer()) history.pushState(view, '', pathOf(view))
     return { is: hasSlip ? 'slip' : 'reserved', order: reserved, mailedTo }
   })

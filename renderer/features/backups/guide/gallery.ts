@@ -1,7 +1,7 @@
 import { lackedKind, type RestorePreview, type RestoreProgress } from '#shared/backups/restoring'
 import { coded } from '#shared/languages/coded'
 import { recordedAt } from '../../../gallery/recording'
-import type { State } from '../../../gallery/state'
+import type { GalleryState } from '../../../gallery/state'
 import type { Guide } from '../../../stores/restore-guide'
 
 const chosen = { folder: '/srv/foyer', name: 'foyer.db' }
@@ -37,7 +37,7 @@ const standing = (progress: RestoreProgress) => ({
 })
 const found = { at: recordedAt, revision: 1, keys: 1, orders: 18_240, violations: 0 }
 
-export const guideStates: Record<string, State> = {
+export const guideStates: Record<string, GalleryState> = {
   'restore/choose': {
     ...at({}),
     answers: {

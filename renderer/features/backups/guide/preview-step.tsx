@@ -18,12 +18,12 @@ import { useWhen } from './use-when'
 
 const text = restoreText.preview
 
-interface Chosen {
+interface BackupToPreview {
   folder: string
   name: string
 }
 
-export function PreviewStep(chosen: Chosen) {
+export function PreviewStep(chosen: BackupToPreview) {
   const { state, answer } = useRead(() => terminal.rescue.preview(chosen))
   const when = useWhen()
   return (
@@ -69,7 +69,7 @@ export function PreviewStep(chosen: Chosen) {
 }
 
 /** Without the running venue, nothing promises that a journal has what a newer backup has. */
-function NewerBackups({ folder, name }: Chosen) {
+function NewerBackups({ folder, name }: BackupToPreview) {
   const { answer } = useRead(() => terminal.rescue.backups({ folder }))
   const when = useWhen()
   const own = answer?.backups.find(one => one.name === name)
@@ -82,7 +82,7 @@ function NewerBackups({ folder, name }: Chosen) {
   )
 }
 
-function Confirm({ chosen, preview }: { chosen: Chosen; preview: RestorePreview }) {
+function Confirm({ chosen, preview }: { chosen: BackupToPreview; preview: RestorePreview }) {
   const [typed, setTyped] = useState('')
   const restore = useAction(async () => {
     const wanted = { ...chosen, restoreId: newId() }

@@ -11,7 +11,7 @@ import { drawerPaperText, ordersText, toDecideText as text } from '../../../ui/t
 import { lostPlaces } from '../../../ui/text/lost-sales'
 
 /** A lost order or a conflict, in words. */
-export interface Entry {
+export interface RecoveryConflictEntry {
   name: string
   sum?: string | undefined
   happened: { what: string; at: string; who: string }[]
@@ -33,7 +33,7 @@ const whoAt = (name: string | undefined, till = '') => (name ? ordersText.by(nam
 const totalOf = (money: LostOrder['money']) => sum(money.map(({ amountMinor }) => amountMinor))
 const way = (minor: number) => (minor < 0 ? text.paidBack : text.taken)
 
-export function orderEntry(order: LostOrder): Entry {
+export function orderEntry(order: LostOrder): RecoveryConflictEntry {
   const { obstacle, money, currency, askedMinor, keptPlaces } = order
   const inMoney = (minor: number) => formatMoney(Math.abs(minor), currency)
   const totalMinor = totalOf(money)
@@ -79,7 +79,7 @@ export function orderEntry(order: LostOrder): Entry {
   }
 }
 
-export function conflictEntry(conflict: Conflict, names: Review['names']): Entry {
+export function conflictEntry(conflict: Conflict, names: Review['names']): RecoveryConflictEntry {
   const { topic, name = '', money, moved, action = '', actor = '', at, terminalId } = conflict
   const locks = conflict.locks.map(lockOn)
   // A person is stored by username, and an import by its id.

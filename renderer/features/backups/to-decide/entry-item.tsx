@@ -11,10 +11,10 @@ import { listOf } from '../../../ui/text'
 import { toDecideText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
-import type { Entry } from './entries'
+import type { RecoveryConflictEntry } from './entries'
 
 interface EntryProps {
-  entry: Entry
+  entry: RecoveryConflictEntry
   order: LostOrder | undefined
   onRecover?: (() => Promise<void>) | undefined
   onDone(): Promise<void>

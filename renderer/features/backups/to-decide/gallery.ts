@@ -3,7 +3,7 @@ import type { LostSale } from '#shared/backups/lost-sale'
 import type { Conflict, Lock } from '#shared/backups/recovery'
 import { Refusal } from '#shared/contract/refusals'
 import { recordedAt as at, type Recording } from '../../../gallery/recording'
-import type { State } from '../../../gallery/state'
+import type { GalleryState } from '../../../gallery/state'
 
 const terminalId = 'T02'
 const did = (action: string) => [{ action, at, terminalId, byName: 'Nora Quinn' }]
@@ -82,7 +82,7 @@ const conflicts: Conflict[] = [
   { ...closed, changeId: 'a', topic: 'z-report', name: '20', action: 'shift-closed', locks: ['drawer:001'] },
 ]
 
-const listing = (lostSales: LostSale[], conflicts: Conflict[]): Omit<State, 'shows'> => ({
+const listing = (lostSales: LostSale[], conflicts: Conflict[]): Omit<GalleryState, 'shows'> => ({
   path: '/cluster/backups',
   change: ({ answers }) =>
     Object.assign(answers['backups.state'], {
@@ -99,17 +99,17 @@ const locking =
     Object.assign(answers['backups.missing'], { sales, conflicts, locks: [{ kind, id }] })
   }
 const refusalOf =
-  (kind: Lock['kind']): State['shows'] =>
+  (kind: Lock['kind']): GalleryState['shows'] =>
   ({ refusalText }) =>
     refusalText.LOCKED_AFTER_RESTORE({ kind }).what
 
-const withLostTill: NonNullable<State['change']> = ({ answers }) =>
+const withLostTill: NonNullable<GalleryState['change']> = ({ answers }) =>
   Object.assign(answers['backups.missing'], {
     toReenter: [{ terminalId, name: 'Foyer' }],
     restoredAt: answers['orders.view'].value.order.startedAt,
   })
 
-export const toDecideStates: Record<string, State> = {
+export const toDecideStates: Record<string, GalleryState> = {
   'to-decide/full': { ...listing(sales, conflicts), shows: ({ toDecideText }) => toDecideText.recoverAll(2) },
   'to-decide/conflicts': { ...listing([], conflicts), shows: ({ toDecideText }) => toDecideText.closeAgain },
   'to-decide/empty': {

@@ -14,7 +14,7 @@ import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
 import { isStillTold } from '../still-told'
 import { Decided } from './decided'
-import { conflictEntry, type Entry, orderEntry } from './entries'
+import { conflictEntry, type RecoveryConflictEntry, orderEntry } from './entries'
 import { EntryItem, OrderLink } from './entry-item'
 
 /** A record is decided only once, so a second try needs no id of the first. */
@@ -41,8 +41,8 @@ export function ToDecide({
       })
   })
   /** Their advice stays in view, since most of it is carried out afterwards. */
-  const [givenUp, setGivenUp] = useState<(Entry & { id: string; order?: LostOrder | undefined })[]>([])
-  const item = (id: string, entry: Entry, giveUp: () => Promise<unknown>, order?: LostOrder) => (
+  const [givenUp, setGivenUp] = useState<(RecoveryConflictEntry & { id: string; order?: LostOrder | undefined })[]>([])
+  const item = (id: string, entry: RecoveryConflictEntry, giveUp: () => Promise<unknown>, order?: LostOrder) => (
     <EntryItem
       key={id}
       {...{ entry, order }}

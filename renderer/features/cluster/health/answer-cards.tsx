@@ -13,10 +13,10 @@ import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
 import { healthText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { type Answer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
+import { type HealthAnswer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
 import { inComputers } from './venue-answers'
 
-const grounds: Record<Answer['tone'], string> = {
+const grounds: Record<HealthAnswer['tone'], string> = {
   neutral: 'border-line bg-surface',
   accent: 'border-line bg-surface',
   ok: 'border-line bg-surface',
@@ -24,7 +24,7 @@ const grounds: Record<Answer['tone'], string> = {
   danger: 'border-danger-line bg-danger-soft',
 }
 
-const inks: Record<Answer['tone'], string> = {
+const inks: Record<HealthAnswer['tone'], string> = {
   neutral: 'text-ink-soft',
   accent: 'text-accent',
   ok: 'text-ok',
@@ -56,7 +56,7 @@ export function AnswerCards({ health }: { health: ClusterHealth }) {
   )
 }
 
-function AnswerCard({ answer, Icon, isFirst }: { answer: Answer; Icon: LucideIcon; isFirst?: true }) {
+function AnswerCard({ answer, Icon, isFirst }: { answer: HealthAnswer; Icon: LucideIcon; isFirst?: true }) {
   const { question, value, evidence, tone } = answer
   return (
     <div

@@ -9,7 +9,7 @@ import { duration } from '../../../ui/text'
 import { healthText } from '../../../ui/text/later'
 
 /** A question that an admin has before an evening, with a short answer and its evidence. */
-export interface Answer {
+export interface HealthAnswer {
   question: string
   value: string
   evidence: string
@@ -33,9 +33,9 @@ export function canSell(
   health: ClusterHealth,
   phase: TerminalStatus['phase'] | undefined,
   now: number,
-): Answer {
+): HealthAnswer {
   const { question, ...text } = healthText.canSell
-  const no = (evidence: string): Answer => ({ question, value: text.no, evidence, tone: 'danger' })
+  const no = (evidence: string): HealthAnswer => ({ question, value: text.no, evidence, tone: 'danger' })
   const { answering, voters, needed } = quorumOf(health.nodes)
   const { lastWrite } = health
   if (isMakingRoom(health.task) && (phase === 'no-quorum' || phase === 'electing' || phase === 'full'))
@@ -59,7 +59,7 @@ export function canSell(
 }
 
 /** @param nodesAt the till whose application runs the nodes */
-export function whatMayFail(health: ClusterHealth, nodesAt?: string): Answer {
+export function whatMayFail(health: ClusterHealth, nodesAt?: string): HealthAnswer {
   const { question, ...text } = healthText.mayFail
   const { voters: all, needed } = quorumOf(health.nodes)
   const { computers, nodes } = health.mayFail
@@ -95,7 +95,7 @@ export function whatMayFail(health: ClusterHealth, nodesAt?: string): Answer {
 export const computersOf = ({ nodes }: ClusterHealth): number =>
   new Set(nodes.map(({ computer, name }) => computer ?? name)).size
 
-export function howLongConfirmed({ confirmation }: ClusterHealth): Answer {
+export function howLongConfirmed({ confirmation }: ClusterHealth): HealthAnswer {
   const { question, unknown, unknownWhy, evidence } = healthText.confirmation
   if (!confirmation) return { question, value: unknown, evidence: unknownWhy, tone: 'neutral' }
   const { medianMs, slowMs } = confirmation
@@ -110,10 +110,10 @@ export function howLongConfirmed({ confirmation }: ClusterHealth): Answer {
 export function howLongSpace(
   { space, nodes, diskFreeBytes = 0 }: ClusterHealth,
   phase?: TerminalStatus['phase'],
-): Answer {
+): HealthAnswer {
   const { question, ...text } = healthText.space
   const { usedBytes, fileBytes = 0, quotaBytes, growthPerDayBytes } = space
-  const unknown = (evidence: string): Answer => ({ question, value: text.unknown, evidence, tone: 'neutral' })
+  const unknown = (evidence: string): HealthAnswer => ({ question, value: text.unknown, evidence, tone: 'neutral' })
   if (phase === 'disk-full')
     return { question, value: text.none, evidence: `${healthText.ownDisk[phase].says}.`, tone: 'danger' }
   if (usedBytes === undefined)
@@ -148,7 +148,7 @@ export function lastBackup(
   { lastBackup, nextBackupAt, backupsFail, dataErrors, stickAt }: ClusterHealth,
   now: number,
   timeZone: string,
-): Answer {
+): HealthAnswer {
   const { question, ...text } = healthText.backup
   if (!lastBackup)
     return nextBackupAt

@@ -1,8 +1,8 @@
-import type { ClusterTask, Finding } from '#shared/cluster/contract'
+import type { ClusterTask, ClusterFinding } from '#shared/cluster/contract'
 import { findingSentence, findingText } from '../../../ui/text/later'
 
 /** The maintenance task that fixes a finding. A safe task helps at once, and does not disturb selling. */
-export const remedies: Partial<Record<Finding['is'], { helps: ClusterTask['task']; isSafe?: true }>> = {
+export const remedies: Partial<Record<ClusterFinding['is'], { helps: ClusterTask['task']; isSafe?: true }>> = {
   full: { helps: 'make-room', isSafe: true },
   silent: { helps: 'start', isSafe: true },
   corrupt: { helps: 'replace' },
@@ -11,8 +11,8 @@ export const remedies: Partial<Record<Finding['is'], { helps: ClusterTask['task'
 }
 
 /** The findings, the most urgent first, each with the nodes it concerns. */
-export function foundAt(nodes: readonly { name: string; findings?: readonly Finding[] | undefined }[]) {
-  const kinds = Object.keys(findingText) as Finding['is'][]
+export function foundAt(nodes: readonly { name: string; findings?: readonly ClusterFinding[] | undefined }[]) {
+  const kinds = Object.keys(findingText) as ClusterFinding['is'][]
   return kinds.flatMap(is => {
     const of = ({ findings = [] }: (typeof nodes)[number]) => findings.find(finding => finding.is === is)
     const concerned = nodes.filter(of)

@@ -2,7 +2,7 @@ import type { MissingSales } from '#shared/backups/lost-sale'
 import { stickDueMs } from '#shared/backups/stick'
 import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
+import type { ClusterHealth, ClusterTask, ClusterFinding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
 import { isMakingRoom, littleLeft, spaceLeft } from '#shared/cluster/space-left'
 import { computersText, findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
@@ -13,7 +13,7 @@ import { foundAt, remedies } from './findings'
 /** Something an admin should see to. */
 export interface ToDo {
   is:
-    | Finding['is']
+    | ClusterFinding['is']
     | 'disk'
     | 'space-ends'
     | 'not-saving'
@@ -39,7 +39,7 @@ export interface ToDo {
 
 /** With less free disk space, a node may have no room for its next file. */
 const leastFreeBytes = 1_000_000_000
-const urgent: readonly Finding['is'][] = ['full', 'silent', 'certificate', 'corrupt']
+const urgent: readonly ClusterFinding['is'][] = ['full', 'silent', 'certificate', 'corrupt']
 
 /** The till then refuses to make room, unless the store is full. */
 const isOneSilent = (nodes: ClusterHealth['nodes']) => nodes.some(({ answers }) => answers === false)
@@ -179,7 +179,7 @@ function atStick({ at, stickAt, lastBackup, mayMaintain }: ClusterHealth): ToDo[
 }
 
 function whatHelps(
-  is: Finding['is'],
+  is: ClusterFinding['is'],
   node: string,
   { runBy, mayMaintain, nodes }: ClusterHealth,
 ): Pick<ToDo, 'next' | 'task' | 'page'> {

@@ -3,12 +3,12 @@ import { computersText, healthText } from '../../../ui/text/later'
 import { holdersOf } from '../../computers/holders'
 import { stopWords } from '../../computers/standstill/stop-words'
 import { namesOf, votersOf } from '../../computers/way'
-import type { Answer } from './answers'
+import type { HealthAnswer } from './answers'
 
-type Answers = Record<'sells' | 'mayFail' | 'backup', Answer>
+type HealthAnswers = Record<'sells' | 'mayFail' | 'backup', HealthAnswer>
 
 /** The answers of the nodes, corrected by what is known about the venue's computers. */
-export function inComputers(answers: Answers, topology: Topology | undefined, timeZone: string): Answers {
+export function inComputers(answers: HealthAnswers, topology: Topology | undefined, timeZone: string): HealthAnswers {
   if (!topology || topology.way === 'others') return answers
   const { sells, mayFail, backup } = answers
   const { stop } = topology
@@ -34,7 +34,7 @@ export function inComputers(answers: Answers, topology: Topology | undefined, ti
   }
 }
 
-function spareOf(topology: Topology): Omit<Answer, 'question'> {
+function spareOf(topology: Topology): Omit<HealthAnswer, 'question'> {
   const text = computersText.mayFail
   const voters = votersOf(topology)
   const [main = ''] = namesOf(voters)

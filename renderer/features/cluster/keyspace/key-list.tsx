@@ -3,14 +3,14 @@ import { classes } from '../../../ui/classes'
 import { count } from '../../../ui/text'
 import { adminText } from '../../../ui/text/later'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
-import type { Row } from './query'
+import type { KeyspaceRow } from './query'
 
 const text = adminText.keyspace
 const rowHeight = 29
 const columns = 'grid grid-cols-[minmax(0,5fr)_--spacing(22)_minmax(0,4fr)] gap-4 px-4'
 
 interface KeyListProps {
-  rows: readonly Row[]
+  rows: readonly KeyspaceRow[]
   chosen: string
   onChoose(key: string): void
 }
@@ -93,7 +93,7 @@ const steps: Record<string, number> = {
 const optionId = (key: string) => `key-${encodeURIComponent(key)}`
 
 interface KeyRowProps {
-  row: Row
+  row: KeyspaceRow
   start: number
   height: number
   chosen: boolean

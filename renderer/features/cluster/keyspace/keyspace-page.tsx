@@ -6,7 +6,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { adminText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { type Answer, askFor, type QueryDraft, queryOf, useQueryDraft } from './query'
+import { type KeyspaceQueryResult, askFor, type QueryDraft, queryOf, useQueryDraft } from './query'
 import { QueryForm } from './query-form'
 import { Results } from './results'
 
@@ -14,7 +14,7 @@ const text = adminText.keyspace
 
 /** A read-only view of the cluster's keys: get, prefix or range, now or at a past revision. */
 export function KeyspacePage() {
-  const [answer, setAnswer] = useState<Answer>()
+  const [answer, setAnswer] = useState<KeyspaceQueryResult>()
   const { state, busy, run } = useAction(async (draft: QueryDraft) =>
     setAnswer(await terminal.keyspace.query(queryOf(draft))),
   )

@@ -15,8 +15,8 @@ export interface QueryDraft {
 
 export type KeyspaceQuery = Parameters<TerminalClient['keyspace']['query']>[0]
 
-export type Answer = Awaited<ReturnType<TerminalClient['keyspace']['query']>>
-export type Row = Answer['rows'][number]
+export type KeyspaceQueryResult = Awaited<ReturnType<TerminalClient['keyspace']['query']>>
+export type KeyspaceRow = KeyspaceQueryResult['rows'][number]
 
 const emptyDraft: QueryDraft = { kind: 'prefix', key: '', to: '', revision: '', limit: 100 }
 

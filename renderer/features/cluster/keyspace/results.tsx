@@ -3,12 +3,12 @@ import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { adminText } from '../../../ui/text/later'
 import { KeyList } from './key-list'
-import type { Answer, Row } from './query'
+import type { KeyspaceQueryResult, KeyspaceRow } from './query'
 
 const text = adminText.keyspace
 
 /** The keys of an answer, and the value of the one that is chosen. */
-export function Results({ answer }: { answer: Answer }) {
+export function Results({ answer }: { answer: KeyspaceQueryResult }) {
   const [chosen, setChosen] = useState<string>()
   const row = answer.rows.find(({ key }) => key === chosen) ?? answer.rows[0]
   if (!row) return <NoKeys revision={answer.revision} />
@@ -33,7 +33,7 @@ function NoKeys({ revision }: { revision: number }) {
   )
 }
 
-function Value({ row }: { row: Row }) {
+function Value({ row }: { row: KeyspaceRow }) {
   const pretty = JSON.stringify(row.value, null, 2)
   return (
     <Card className="min-h-0 overflow-hidden">

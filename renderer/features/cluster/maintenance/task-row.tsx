@@ -47,14 +47,14 @@ export function TaskRow({ name, nodes, openBaskets, isFree, isOpen, onOpen }: Ta
   )
 }
 
-type Size = keyof typeof text.sizes
+type TaskSize = keyof typeof text.sizes
 
-const sizes: readonly Size[] = ['1', '3', '5']
+const sizes: readonly TaskSize[] = ['1', '3', '5']
 
 function TaskForm({ name, nodes, onEnd }: Pick<TaskRowProps, 'name' | 'nodes'> & { onEnd(): void }) {
   const fit = nodesFor(name, nodes)
   const [chosen, setChosen] = useState(fit?.[0]?.name)
-  const [size, setSize] = useState<Size>(nodes.length === 3 ? '5' : '3')
+  const [size, setSize] = useState<TaskSize>(nodes.length === 3 ? '5' : '3')
   const [peerUrl, setPeerUrl] = useState('')
   const { state, busy, run } = useAction(beginClusterTask)
   // The chosen node may have stopped or come back while the form was open.
@@ -92,7 +92,7 @@ function TaskForm({ name, nodes, onEnd }: Pick<TaskRowProps, 'name' | 'nodes'> &
           />
         )}
         {name === 'resize' && (
-          <Select<Size>
+          <Select<TaskSize>
             label={text.size}
             value={size}
             options={sizes.map(value => ({ value, label: text.sizes[value] }))}

@@ -8,7 +8,7 @@ export const areLinked = (one: VenueComputer, other: VenueComputer): boolean =>
   one.isOn && other.isOn && (one.reaches.includes(other.id) || other.reaches.includes(one.id))
 
 /** A line of the picture, in a box of 100 by 100. `feeds`: the leader sends its changes along it. */
-export interface Wire {
+export interface TopologyLink {
   id: string
   path: string
   state: 'feeds' | 'up' | 'down'
@@ -18,9 +18,9 @@ const middleOf = (computer: VenueComputer, row: readonly VenueComputer[]) =>
   ((row.indexOf(computer) + 0.5) * 100) / row.length
 
 /** An arch over each pair of a row. One that feeds begins at the leader. */
-export const archesOver = (row: readonly VenueComputer[]): Wire[] =>
+export const archesOver = (row: readonly VenueComputer[]): TopologyLink[] =>
   row.flatMap((one, at) =>
-    row.slice(at + 1).map((other, between): Wire => {
+    row.slice(at + 1).map((other, between): TopologyLink => {
       const [from, to] = other.node === 'leads' ? [other, one] : [one, other]
       const [start, end, top] = [
         middleOf(from, row),
@@ -37,14 +37,14 @@ export const archesOver = (row: readonly VenueComputer[]): Wire[] =>
   )
 
 /** A line from each till that is on, up to each computer with data. */
-export const wiresBetween = (holders: readonly VenueComputer[], tills: readonly VenueComputer[]): Wire[] =>
+export const wiresBetween = (holders: readonly VenueComputer[], tills: readonly VenueComputer[]): TopologyLink[] =>
   tills
     .filter(({ isOn }) => isOn)
     .flatMap(till =>
       holders
         .filter(holder => !till.isThroughFirst || holders.length === 1 || areLinked(holder, till))
 
-        .map((holder): Wire => {
+        .map((holder): TopologyLink => {
           const [start, end] = [middleOf(holder, holders), middleOf(till, tills)]
           return {
             id: `${holder.id} ${till.id}`,

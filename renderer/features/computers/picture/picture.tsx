@@ -1,5 +1,5 @@
 import type { Topology, VenueComputer } from '#shared/computers/topology'
-import { archesOver, holdsData, type Wire, wiresBetween } from './links'
+import { archesOver, holdsData, type TopologyLink, wiresBetween } from './links'
 import { Tile } from './tile'
 
 interface PictureProps {
@@ -39,14 +39,14 @@ export function Picture({ topology, chosenId, onChoose }: PictureProps) {
   )
 }
 
-const strokes: Record<Wire['state'], string> = {
+const strokes: Record<TopologyLink['state'], string> = {
   feeds: 'stroke-accent-line',
   up: 'stroke-line-strong',
   down: 'stroke-danger-fill opacity-60 [stroke-dasharray:3_7]',
 }
 
 /** The tiles say in words which link is missing. */
-function Wires({ wires }: { wires: Wire[] }) {
+function Wires({ wires }: { wires: TopologyLink[] }) {
   return (
     <svg
       aria-hidden

@@ -12,12 +12,12 @@ import { keptOutText, standstillText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { Picture } from '../picture/picture'
 import { isPassing, needsCode, stopWords } from './stop-words'
-import type { Standstill } from './use-standstill'
+import type { StandstillState } from './use-standstill'
 
 const text = standstillText
 
 /** The stop, above the sign-in and above every screen of the staff. */
-export function StopBanner({ topology, stop, children }: PropsWithChildren<Standstill>) {
+export function StopBanner({ topology, stop, children }: PropsWithChildren<StandstillState>) {
   const { says, more, link } = stopWords({ topology, stop }, useTimeZone())
   return (
     <Banner tone={isPassing(stop) ? 'warn' : 'danger'} title={says}>
@@ -31,7 +31,7 @@ export function StopBanner({ topology, stop, children }: PropsWithChildren<Stand
 }
 
 /** The stop, at a till that cannot start because of it. */
-export function StopScreen({ topology, stop }: Standstill) {
+export function StopScreen({ topology, stop }: StandstillState) {
   const { says, more, link } = stopWords({ topology, stop }, useTimeZone())
   return (
     <main className="grid h-full content-center-safe overflow-y-auto p-8">

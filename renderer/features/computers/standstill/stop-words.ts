@@ -2,13 +2,13 @@ import type { Stop } from '#shared/computers/topology'
 import { dayAndTime } from '../../../ui/dates'
 import { standstillText } from '../../../ui/text/later'
 import { withLocalNetwork } from '../../../ui/text/till-system'
-import type { Standstill } from './use-standstill'
+import type { StandstillState } from './use-standstill'
 
 const text = standstillText
 
 /** What a stop says, what it adds, and the words of the link to its repair. */
 export function stopWords(
-  { topology, stop }: Standstill,
+  { topology, stop }: StandstillState,
   timeZone: string,
 ): { says: string; more?: string; link?: string } {
   switch (stop.is) {

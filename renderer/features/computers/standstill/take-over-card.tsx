@@ -12,7 +12,7 @@ import { Spinner } from '../../../ui/spinner'
 import { standstillText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { namesOf, votersOf } from '../way'
-import type { Standstill } from './use-standstill'
+import type { StandstillState } from './use-standstill'
 
 const text = standstillText.takeOver
 
@@ -34,7 +34,7 @@ export function TakeOverCard({
   topology,
   stop,
   action,
-}: Standstill & { action: ReturnType<typeof useTakeOver> }) {
+}: StandstillState & { action: ReturnType<typeof useTakeOver> }) {
   const { heir } = topology
   const { state, run } = action
   return (

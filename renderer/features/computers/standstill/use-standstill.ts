@@ -5,13 +5,13 @@ import { useLasting } from '../../../ui/use-lasting'
 /** An election, or an ordinary start, is over by then. */
 const quietMs = 8_000
 
-export interface Standstill {
+export interface StandstillState {
   topology: Topology
   stop: Stop
 }
 
 /** Why the venue's computers cannot sell, once that is worth telling. */
-export function useStandstill(): Standstill | undefined {
+export function useStandstill(): StandstillState | undefined {
   const topology = useComputers(({ topology }) => (topology?.stop ? topology : undefined))
   const isStarting = topology?.stop?.is === 'starting'
   const isSlow = useLasting(isStarting, quietMs)

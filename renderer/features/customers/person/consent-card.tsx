@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ConsentSource, type Profile, type Purpose, purposes } from '#shared/customers/profile'
+import { type ConsentSource, type Profile, type ConsentPurpose, purposes } from '#shared/customers/profile'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
@@ -20,7 +20,7 @@ const sources = (['counter', 'telephone', 'letter'] as const).map(value => ({
 export function ConsentCard({ person, reload }: { person: Profile; reload(): Promise<void> }) {
   const timeZone = useTimeZone()
   const [source, setSource] = useState<ConsentSource>('counter')
-  const { state, run } = useAction(async (purpose: Purpose, isGiven: boolean) => {
+  const { state, run } = useAction(async (purpose: ConsentPurpose, isGiven: boolean) => {
     await terminal.customerRecords.setConsent({ username: person.username, purpose, isGiven, source })
     await reload()
   })

@@ -16,14 +16,14 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { unsavedDrafts } from '../../../ui/use-unsaved'
 import { ContactFields, contactProblems } from '../contact-fields'
 
-type Draft = Record<keyof PersonFields, string>
+type CustomerDraft = Record<keyof PersonFields, string>
 
 const longest = { address: longestAddress, accessNeeds: 300, notes: 2_000 }
 const longFields = Object.keys(longest) as (keyof typeof longest)[]
 
-const useUnsaved = unsavedDrafts<Partial<Draft>>()
+const useUnsaved = unsavedDrafts<Partial<CustomerDraft>>()
 
-function draftOf(person: Profile): Draft {
+function draftOf(person: Profile): CustomerDraft {
   const { name, email = '', phone = '', language = '', accessNeeds = '', notes = '' } = person
   return {
     name,
@@ -49,8 +49,8 @@ export function DetailsCard(props: {
   const [typed = {}, setTyped] = useUnsaved(person.username)
   const [isSaved, setSaved] = useState(false)
   const draft = { ...seen, ...typed }
-  const changesIn = (fields: Partial<Draft>) =>
-    Object.entries(fields).filter(([field, value]) => value !== seen[field as keyof Draft])
+  const changesIn = (fields: Partial<CustomerDraft>) =>
+    Object.entries(fields).filter(([field, value]) => value !== seen[field as keyof CustomerDraft])
   const changes = changesIn(typed)
   const isEdited = changes.length > 0
   useEffect(() => onEdited(isEdited), [onEdited, isEdited])
@@ -68,12 +68,12 @@ export function DetailsCard(props: {
       .filter(field => draft[field].trim().length > longest[field])
       .map(field => [field, text.tooLong(longest[field])])
   const { problems, submit } = useChecked(
-    () => ({ ...contactProblems(draft, seen), ...(Object.fromEntries(tooLong()) as Partial<Draft>) }),
+    () => ({ ...contactProblems(draft, seen), ...(Object.fromEntries(tooLong()) as Partial<CustomerDraft>) }),
     () => run(),
   )
   const form = useRef<HTMLFormElement>(null)
   usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
-  const change = (part: Partial<Draft>) =>
+  const change = (part: Partial<CustomerDraft>) =>
     setTyped(before => {
       const next = { ...before, ...part }
       return changesIn(next).length > 0 ? next : undefined

@@ -1,7 +1,7 @@
 import { DoorOpen } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import type { DoorException, Entries } from '#shared/door/contract'
+import type { DoorException, DoorEntries } from '#shared/door/contract'
 import { noOrder } from '#shared/door/entry'
 import type { EventSummary } from '#shared/events/contract'
 import { followStates } from '../../../stores/follow-states'
@@ -12,7 +12,7 @@ import { shortDay } from '../../../ui/dates'
 import { EveningFigure } from '../../../ui/evening-figure'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { orderPath } from '../../../ui/paths'
-import { type Column, Table } from '../../../ui/table'
+import { type DataTableColumn, Table } from '../../../ui/table'
 import { doorPath } from '../notice'
 import { dotted, passedWords, seatWords, tallyWords, text } from '../words'
 import { NoShows } from './no-shows'
@@ -21,8 +21,8 @@ import { RulesCard } from './rules-card'
 const words = text.evening
 const rowsShown = 300
 
-function useEntries({ eventId, start }: EventSummary): Entries | undefined {
-  const [entries, setEntries] = useState<Entries>()
+function useEntries({ eventId, start }: EventSummary): DoorEntries | undefined {
+  const [entries, setEntries] = useState<DoorEntries>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: after a new start, the old night's exceptions must be read
   useEffect(
     () => followStates(signal => terminal.entries.of({ eventId }, { signal }), setEntries),
@@ -55,7 +55,7 @@ const reasons: Partial<Record<string, string>> = {
   unreadable: words.unknown,
 }
 
-const columnsIn = (timeZone: string, namesDay: boolean): Column<DoorException>[] => [
+const columnsIn = (timeZone: string, namesDay: boolean): DataTableColumn<DoorException>[] => [
   {
     id: 'when',
     title: words.when,

@@ -3,7 +3,7 @@ import type { NoShow } from '#shared/door/contract'
 import { terminal } from '../../../transport'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { orderPath } from '../../../ui/paths'
-import { type Column, Table } from '../../../ui/table'
+import { type DataTableColumn, Table } from '../../../ui/table'
 import { useRead } from '../../../ui/use-latest'
 import { useNow } from '../../../ui/use-now'
 import { seatWords, text } from '../words'
@@ -13,7 +13,7 @@ const words = text.noShows
 const readEveryMs = 15_000
 const rowsShown = 1_000
 
-const columns: Column<NoShow>[] = [
+const columns: DataTableColumn<NoShow>[] = [
   {
     id: 'name',
     title: words.name,

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Entries } from '#shared/door/contract'
+import type { DoorEntries } from '#shared/door/contract'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'
@@ -15,7 +15,7 @@ import { text } from '../words'
 const words = text.rules
 const useUnsaved = unsavedDrafts<string>()
 
-export function RulesCard({ eventId, entries }: { eventId: string; entries: Entries }) {
+export function RulesCard({ eventId, entries }: { eventId: string; entries: DoorEntries }) {
   const isManager = mayCall('manager', useUser()?.role)
   const reentry = useAction(
     async (isAllowed: boolean) => void (await terminal.entries.setReentry({ eventId, isAllowed })),
@@ -48,7 +48,7 @@ function Question({
   name,
   question,
   isManager,
-}: Entries['prices'][number] & { isManager: boolean }) {
+}: DoorEntries['prices'][number] & { isManager: boolean }) {
   const [typed, setDraft] = useUnsaved(priceType)
   const draft = isManager ? typed : undefined
   const save = useAction(async () => {

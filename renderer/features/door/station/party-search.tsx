@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { DoorParty } from '#shared/door/contract'
-import type { Way } from '#shared/door/entry'
+import type { PassageDirection } from '#shared/door/entry'
 import { placesBySection } from '../../../sale/rules/row-seats'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -18,7 +18,7 @@ import { dotted, passedWords, performanceWords, seatWords, text } from '../words
 import type { Who } from './use-door'
 
 interface Props {
-  way: Way
+  way: PassageDirection
   timeZone: string
   onChosen(who: Who): void
 }

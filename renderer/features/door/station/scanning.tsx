@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import type { DoorState, Verdict } from '#shared/door/contract'
-import type { Way } from '#shared/door/entry'
+import type { DoorState, DoorVerdict } from '#shared/door/contract'
+import type { PassageDirection } from '#shared/door/entry'
 import { Banner } from '../../../ui/banner'
 import { KeyedButton } from '../../../ui/keyed-button'
-import type { Scan } from '../../../ui/scanner/bursts'
+import type { ScannerBurst } from '../../../ui/scanner/bursts'
 import { readingsOf } from '../../../ui/scanner/strokes'
 import { useScans } from '../../../ui/scanner/use-scans'
 import { usePageKeys } from '../../../ui/use-page-keys'
@@ -14,7 +14,7 @@ import { companionsOf, isOfNumber, readySound } from './signal'
 import { useAnswers, type Who } from './use-door'
 import { Light, VerdictPanel } from './verdict-panel'
 
-export const isLongerThanName = (_field: unknown, { codes }: Scan) => (codes[0]?.length ?? 0) > longestName
+export const isLongerThanName = (_field: unknown, { codes }: ScannerBurst) => (codes[0]?.length ?? 0) > longestName
 
 interface ScanningProps {
   state: DoorState
@@ -30,7 +30,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
   const performance = state.postponed ?? performances.find(({ eventId }) => eventId === choice?.eventId)
   const [isLeaving, setIsLeaving] = useState(false)
   const [isTurnRefused, setTurnRefused] = useState(false)
-  const way: Way = isLeaving && scansOut ? 'out' : 'in'
+  const way: PassageDirection = isLeaving && scansOut ? 'out' : 'in'
   const [search, setSearch] = useState<{ round: number; begunWith: string; only?: string[] | undefined }>({
     round: 0,
     begunWith: '',
@@ -44,7 +44,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
     searchAnew()
     offerParty(await ask(way, who))
   }
-  function offerParty(verdict: Verdict | undefined) {
+  function offerParty(verdict: DoorVerdict | undefined) {
     if (verdict && (isOfNumber(verdict) || companionsOf(verdict) > 0))
       searchAnew(verdict.number, verdict.companions)
   }

@@ -1,4 +1,4 @@
-import type { Verdict } from '#shared/door/contract'
+import type { DoorVerdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
 
 export type Signal = 'go' | 'out' | 'ask' | 'stop'
@@ -24,18 +24,18 @@ export const signals: Record<DoorResult, Signal> = {
   forged: 'stop',
 }
 
-export const isThrough = ({ result }: Verdict): boolean => result === 'admitted' || result === 'out'
+export const isThrough = ({ result }: DoorVerdict): boolean => result === 'admitted' || result === 'out'
 
 /** An order's number was scanned. The usher then chooses among its party. */
-export const isOfNumber = ({ result, seat }: Verdict): boolean =>
+export const isOfNumber = ({ result, seat }: DoorVerdict): boolean =>
   result === 'receipt' || (result === 'unpaid' && !seat)
 
 /** How many others of a party wait behind its one barcode, once its first guest is in. */
-export const companionsOf = ({ result, companions = [] }: Verdict): number =>
+export const companionsOf = ({ result, companions = [] }: DoorVerdict): number =>
   result === 'admitted' || result === 'already-in' ? companions.length : 0
 
 /** Of a party's verdicts, the one that the usher must deal with. */
-export const leading = (verdicts: readonly Verdict[]) => verdicts.find(one => !isThrough(one)) ?? verdicts[0]
+export const leading = (verdicts: readonly DoorVerdict[]) => verdicts.find(one => !isThrough(one)) ?? verdicts[0]
 
 const tunes: Record<Signal, { hertz: number[]; seconds: number; type: OscillatorType }> = {
   go: { hertz: [880, 1_320], seconds: 0.07, type: 'sine' },

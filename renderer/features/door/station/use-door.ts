@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { newId } from '#shared/base/ids'
-import type { DoorState, Verdict } from '#shared/door/contract'
-import type { DoorResult, Way } from '#shared/door/entry'
+import type { DoorState, DoorVerdict } from '#shared/door/contract'
+import type { DoorResult, PassageDirection } from '#shared/door/entry'
 import { followStates } from '../../../stores/follow-states'
 import { isCallFailure, pause, terminal } from '../../../transport'
 import { isThrough, leading, signals, sound } from './signal'
@@ -16,15 +16,15 @@ export function useDoorState(): DoorState | undefined {
 /** A scanned code, or some of a party. */
 export type Who = { readings: string[] } | { orderId: string; eventId: string; ticketIds: string[] }
 
-interface Question {
+interface DoorRequest {
   scanId: string
-  way: Way
+  way: PassageDirection
   who: Who
 }
 
-export interface Answer extends Question {
+export interface DoorAnswer extends DoorRequest {
   /** Empty if the till has not answered. */
-  verdicts: Verdict[]
+  verdicts: DoorVerdict[]
 }
 
 const answerWithinMs = 3_000
@@ -42,7 +42,7 @@ async function inTime<T>(call: Promise<T>) {
 }
 
 /** The last people whom this screen let through. `back` says how taking that back has ended. */
-export interface LastPassage extends Pick<Answer, 'scanId' | 'way' | 'verdicts'> {
+export interface LastPassage extends Pick<DoorAnswer, 'scanId' | 'way' | 'verdicts'> {
   back?: 'done' | 'unanswered' | 'overtaken'
 }
 
@@ -51,7 +51,7 @@ let kept: { eventId: string | undefined; last: LastPassage | undefined } | undef
 
 /** Asks the till about people, and keeps its last answer. */
 export function useAnswers(eventId: string | undefined) {
-  const [answer, setAnswer] = useState<Answer>()
+  const [answer, setAnswer] = useState<DoorAnswer>()
   const [last, setLast] = useState(kept?.eventId === eventId ? kept?.last : undefined)
   useEffect(() => {
     kept = { eventId, last }
@@ -66,7 +66,7 @@ export function useAnswers(eventId: string | undefined) {
     return () => clearTimeout(timer)
   }, [answer])
 
-  async function send({ scanId, way, who }: Question, despite?: DoorResult): Promise<Verdict | undefined> {
+  async function send({ scanId, way, who }: DoorRequest, despite?: DoorResult): Promise<DoorVerdict | undefined> {
     const turn = ++asked.current
     setAnswer(undefined)
     const request = { scanId, way, despite }
@@ -97,7 +97,7 @@ export function useAnswers(eventId: string | undefined) {
     answer,
     last,
     takeBack,
-    ask: (way: Way, who: Who) =>
+    ask: (way: PassageDirection, who: Who) =>
       send({ way, who, scanId: unanswered.current.get(JSON.stringify([way, who])) ?? newId() }),
     overrule: () => answer && send(answer, leading(answer.verdicts)?.result),
     clear: () => setAnswer(undefined),

@@ -1,13 +1,13 @@
 import { Check, CircleHelp, LogOut, ScanBarcode, WifiOff, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Verdict } from '#shared/door/contract'
+import type { DoorVerdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
 import { classes } from '../../../ui/classes'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { named } from '../../../ui/text'
 import { dotted, passedWords, performanceWords, seatWords, text } from '../words'
 import { companionsOf, isOfNumber, isThrough, leading, signals } from './signal'
-import type { Answer } from './use-door'
+import type { DoorAnswer } from './use-door'
 
 /** A traffic light has the same colours in both themes. */
 const looks = {
@@ -48,10 +48,10 @@ export function Light({
 }
 
 /** The words for a ticket that has gone without a refund. */
-const withoutRefund = ({ result, isWithdrawn, isReleased }: Verdict) =>
+const withoutRefund = ({ result, isWithdrawn, isReleased }: DoorVerdict) =>
   result !== 'refunded' ? undefined : isWithdrawn ? text.withdrawn : isReleased ? text.released : undefined
 
-function wordOf(verdict: Verdict, people: number): string {
+function wordOf(verdict: DoorVerdict, people: number): string {
   const { result, question, seat } = verdict
   const gone = withoutRefund(verdict)
   if (gone) return gone.word
@@ -60,7 +60,7 @@ function wordOf(verdict: Verdict, people: number): string {
   return people > 1 ? text.several(text.results[result], people) : text.results[result]
 }
 
-export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverrule(): void }) {
+export function VerdictPanel(props: { answer: DoorAnswer; timeZone: string; onOverrule(): void }) {
   const { answer, timeZone, onOverrule } = props
   const verdict = leading(answer.verdicts)
   if (!verdict)

@@ -1,11 +1,11 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect } from 'react'
 import type { ToCount } from '#shared/drawers/contract'
-import type { Counted } from '#shared/drawers/shift'
+import type { CountedCash } from '#shared/drawers/shift'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Money } from '../../../ui/money'
 import { drawerPaperText, drawerText } from '../../../ui/text/later'
-import { type Problems, useChecked } from '../../../ui/use-form'
+import { type FormProblems, useChecked } from '../../../ui/use-form'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { countedOf, figureOf, groupsOf, isBlank, isRare, linesOf } from '../rules/typed-count'
 import { CountLine, lineGrid } from './count-line'
@@ -18,7 +18,7 @@ interface CountFormProps {
   draft: CountDraft
   busy: boolean
   onType(part: Partial<CountDraft>): void
-  onCounted(counted: Counted): void
+  onCounted(counted: CountedCash): void
   /** Stands beside the column. */
   children: ReactNode
 }
@@ -36,7 +36,7 @@ export function CountForm({
   const counted = countedOf(lines, typed)
   const unreadable = lines.filter(line => figureOf(line, typed) === undefined)
   const { problems, submit } = useChecked(
-    (): Problems =>
+    (): FormProblems =>
       isBlank(lines, typed)
         ? { [lines[0]?.name ?? '']: text.blank }
         : Object.fromEntries(unreadable.map(({ name }) => [name, ''])),

@@ -4,13 +4,13 @@ import { controlLook } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { formatMoney } from '../../../ui/text'
 import { drawerPaperText, drawerText } from '../../../ui/text/later'
-import { cashMinorOf, figureOf, type Line, type Typed } from '../rules/typed-count'
+import { cashMinorOf, figureOf, type CashCountLine, type CashCountInputs } from '../rules/typed-count'
 
 const text = drawerText.counting
 
 export const lineGrid = 'grid grid-cols-[--spacing(12)_--spacing(15)_minmax(0,1fr)] items-center gap-x-2'
 
-function labelOf(line: Line): string {
+function labelOf(line: CashCountLine): string {
   switch (line.is) {
     case 'piece':
       return formatMoney(line.valueMinor, line.currency, 'short')
@@ -24,8 +24,8 @@ function labelOf(line: Line): string {
 }
 
 interface CountLineProps {
-  line: Line
-  typed: Typed
+  line: CashCountLine
+  typed: CashCountInputs
   readOnly: boolean
   /** What the form as a whole has against this line. */
   problem: string | undefined

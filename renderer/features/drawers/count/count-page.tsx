@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { newId } from '#shared/base/ids'
 import type { CountResult, DrawersState, ToCount } from '#shared/drawers/contract'
 import { isOddFloat } from '#shared/drawers/plausible'
-import { type Counted, markOf, type Shift, safe } from '#shared/drawers/shift'
+import { type CountedCash, markOf, type Shift, safe } from '#shared/drawers/shift'
 import { useBaskets } from '../../../stores/baskets'
 import { useCardRefunds } from '../../../stores/card-refunds'
 import { drivesCards } from '../../../stores/card-terminal'
@@ -57,7 +57,7 @@ export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift 
   )
   const [sentBefore] = useState(draft.sent)
   useEffect(() => void (sentBefore && run(sentBefore)), [sentBefore, run])
-  function send(counted: Counted) {
+  function send(counted: CountedCash) {
     const sent = draft.sent ?? { operationId: newId(), counted }
     change({ sent })
     void run(sent)
@@ -88,7 +88,7 @@ export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift 
   const provisional = venue.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
   const isRefundOpen = isReminded || (canSell && toCount.openRefunds !== undefined)
-  function warningOf({ cash }: Counted) {
+  function warningOf({ cash }: CountedCash) {
     const minor = cash[shift.currency] ?? 0
     const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
     return [

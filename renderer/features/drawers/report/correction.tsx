@@ -9,7 +9,7 @@ import { Card } from '../../../ui/card'
 import { counterText, formatMoney } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useOwnKeys } from '../../../ui/use-own-keys'
-import { type Moved, MovedNote } from '../moved-note'
+import { type MovementSummary, MovedNote } from '../moved-note'
 import { MovementForm } from '../movement-form'
 import { drawerAt } from '../rules/trays'
 import { useSinceClosing } from './use-since-closing'
@@ -22,7 +22,7 @@ export function Correction(props: {
   onLeave(): void
 }) {
   const { venue, closing, onMoved, onLeave } = props
-  const [moved, setMoved] = useState<Moved>()
+  const [moved, setMoved] = useState<MovementSummary>()
   useOwnKeys({ Escape: onLeave })
   const { currency } = closing.shift
   const { answer: since } = useSinceClosing(closing, venue.today)

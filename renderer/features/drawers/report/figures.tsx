@@ -1,8 +1,8 @@
-import type { PaperLine, PaperSection } from '#shared/drawers/paper/index'
+import type { DocumentLine, DocumentSection } from '#shared/drawers/paper/index'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 
-const looks: Record<NonNullable<PaperLine['look']>, string> = {
+const looks: Record<NonNullable<DocumentLine['look']>, string> = {
   head: 'pt-2 text-label',
   sum: 'border-line border-t text-panel',
   text: 'text-ink-soft',
@@ -10,7 +10,7 @@ const looks: Record<NonNullable<PaperLine['look']>, string> = {
 }
 
 /** A section of a report: what, how many, how much. */
-export function Figures({ title, lines }: PaperSection) {
+export function Figures({ title, lines }: DocumentSection) {
   return (
     <Card title={title} className="break-inside-avoid">
       <ul className="px-4 py-2">

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { newId } from '#shared/base/ids'
-import type { DrawerPaperName } from '#shared/paper/contract'
+import type { DrawerDocumentName } from '#shared/paper/contract'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
 import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
@@ -13,10 +13,10 @@ import { useAction } from '../../../ui/use-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { needsHelp } from '../../paper/shown-job'
 
-const numberOf = (paper: DrawerPaperName) => (paper.is === 'slip' ? paper.number : paper.shift.number)
+const numberOf = (paper: DrawerDocumentName) => (paper.is === 'slip' ? paper.number : paper.shift.number)
 
 /** Prints a paper of the drawer or opens it as a PDF, and says how its last print went. */
-export function PaperButtons({ paper, children }: { paper: DrawerPaperName; children?: ReactNode }) {
+export function PaperButtons({ paper, children }: { paper: DrawerDocumentName; children?: ReactNode }) {
   const desk = usePaper()
   const hasPrinter =
     desk.known &&

@@ -1,8 +1,8 @@
-import type { DrawerPaper } from '#shared/drawers/paper/index'
+import type { DrawerDocument } from '#shared/drawers/paper/index'
 import { Figures } from './figures'
 
 /** An X or a Z report, with the lines that its paper has. */
-export function PaperView({ paper: { title, number, remarks, facts, sections } }: { paper: DrawerPaper }) {
+export function PaperView({ paper: { title, number, remarks, facts, sections } }: { paper: DrawerDocument }) {
   return (
     <>
       {remarks.length > 0 && <p className="text-ink-soft">{remarks.join(' ')}</p>}

@@ -5,10 +5,10 @@ import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { statusOf } from './trays'
 
-type User = Pick<SessionUser, 'username' | 'role'>
+type DrawerUser = Pick<SessionUser, 'username' | 'role'>
 
 /** The movements that a user may make for a drawer. */
-export function movementKinds({ number, shift }: Drawer, { here }: DrawersState, { role }: User): MadeKind[] {
+export function movementKinds({ number, shift }: Drawer, { here }: DrawersState, { role }: DrawerUser): MadeKind[] {
   if (number !== safe && !shift) return []
   const kinds = madeKind.options.filter(kind => {
     const { from, to, needs } = movementWays[kind]
@@ -27,7 +27,7 @@ export const bringsCash = (kind: MadeKind, { number }: Drawer): boolean =>
   movementWays[kind].to === 'drawer' || (number === safe && movementWays[kind].to === 'safe')
 
 /** What a user at this till may do with a drawer. The terminal checks it again. */
-export function allowedWith(drawer: Drawer, venue: DrawersState, user: User) {
+export function allowedWith(drawer: Drawer, venue: DrawersState, user: DrawerUser) {
   const { number, shift } = drawer
   const status = statusOf(drawer, venue)
   const isManager = mayCall('manager', user.role)
@@ -49,4 +49,4 @@ export function allowedWith(drawer: Drawer, venue: DrawersState, user: User) {
     count: isLive,
   }
 }
-export type Act = keyof ReturnType<typeof allowedWith>
+export type DrawerAction = keyof ReturnType<typeof allowedWith>

@@ -1,11 +1,11 @@
 import { typedMinor } from '#shared/base/money'
 import type { ToCount } from '#shared/drawers/contract'
 import { kindOfPiece, piecesOf } from '#shared/drawers/pieces'
-import type { Counted } from '#shared/drawers/shift'
+import type { CountedCash } from '#shared/drawers/shift'
 import { typedCount } from '../../../ui/number-field'
 
 /** A line of the counting form. `name` is its field's. */
-export type Line = { name: string; currency: string } & (
+export type CashCountLine = { name: string; currency: string } & (
   | { is: 'piece'; valueMinor: number }
   | { is: 'sum' }
   | { is: 'vouchers' }
@@ -13,7 +13,7 @@ export type Line = { name: string; currency: string } & (
 )
 
 /** What was typed, by the name of its line. */
-export type Typed = Record<string, string>
+export type CashCountInputs = Record<string, string>
 
 const mostPieces = 99_999
 
@@ -21,10 +21,10 @@ const mostPieces = 99_999
 export function linesOf(
   asked: Pick<ToCount, 'currencies' | 'hasVouchers' | 'cardMachines'>,
   isSum: boolean,
-): Line[] {
+): CashCountLine[] {
   const { currencies, hasVouchers, cardMachines } = asked
   const [own = ''] = currencies
-  const cash = currencies.flatMap((currency): Line[] => {
+  const cash = currencies.flatMap((currency): CashCountLine[] => {
     const pieces = isSum ? [] : piecesOf(currency)
     if (pieces.length === 0) return [{ is: 'sum', name: currency, currency }]
     return pieces.map(valueMinor => ({
@@ -38,19 +38,19 @@ export function linesOf(
     ...cash,
     ...(hasVouchers ? [{ is: 'vouchers', name: 'vouchers', currency: own } as const] : []),
     ...cardMachines.map(
-      (terminalId): Line => ({ is: 'machine', name: `machine ${terminalId}`, currency: own, terminalId }),
+      (terminalId): CashCountLine => ({ is: 'machine', name: `machine ${terminalId}`, currency: own, terminalId }),
     ),
   ]
 }
 
-const kindOf = (line: Line) => (line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined)
+const kindOf = (line: CashCountLine) => (line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined)
 
 /** A count begins below the notes that a counter hardly ever sees. */
-export const isRare = (line: Line): boolean => kindOf(line) === 'rare-note'
+export const isRare = (line: CashCountLine): boolean => kindOf(line) === 'rare-note'
 
 /** The lines in their order, cut into notes, coins and the rest. */
-export function groupsOf(lines: readonly Line[]) {
-  const groups: { name: 'notes' | 'coins' | 'other'; own: Line[] }[] = []
+export function groupsOf(lines: readonly CashCountLine[]) {
+  const groups: { name: 'notes' | 'coins' | 'other'; own: CashCountLine[] }[] = []
   for (const line of lines) {
     const name = kindOf(line) === undefined ? 'other' : kindOf(line) === 'coin' ? 'coins' : 'notes'
     const last = groups.at(-1)
@@ -60,10 +60,10 @@ export function groupsOf(lines: readonly Line[]) {
   return groups
 }
 
-const textOf = ({ name }: Line, typed: Typed) => typed[name]?.trim() ?? ''
+const textOf = ({ name }: CashCountLine, typed: CashCountInputs) => typed[name]?.trim() ?? ''
 
 /** A line's quantity or amount; 0 if it is empty, undefined if it cannot be read. */
-export function figureOf(line: Line, typed: Typed): number | undefined {
+export function figureOf(line: CashCountLine, typed: CashCountInputs): number | undefined {
   const text = textOf(line, typed)
   if (text === '') return 0
   if (line.is === 'sum') return typedMinor(text, line.currency)
@@ -77,18 +77,18 @@ export function figureOf(line: Line, typed: Typed): number | undefined {
 }
 
 /** The cash that a line stands for. */
-export function cashMinorOf(line: Line, typed: Typed): number {
+export function cashMinorOf(line: CashCountLine, typed: CashCountInputs): number {
   const figure = figureOf(line, typed) ?? 0
   return line.is === 'piece' ? figure * line.valueMinor : line.is === 'sum' ? figure : 0
 }
 
 /** Whether no cash was typed at all. An empty drawer is counted with a 0. */
-export const isBlank = (lines: readonly Line[], typed: Typed): boolean =>
+export const isBlank = (lines: readonly CashCountLine[], typed: CashCountInputs): boolean =>
   lines.every(line => line.is === 'vouchers' || line.is === 'machine' || textOf(line, typed) === '')
 
 /** The count that the lines make. Vouchers and card machines that were left empty count as not counted. */
-export function countedOf(lines: readonly Line[], typed: Typed): Counted {
-  const counted: Counted = { cash: {} }
+export function countedOf(lines: readonly CashCountLine[], typed: CashCountInputs): CountedCash {
+  const counted: CountedCash = { cash: {} }
   for (const line of lines) {
     const { currency } = line
     const figure = figureOf(line, typed) ?? 0

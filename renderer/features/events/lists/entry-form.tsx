@@ -4,7 +4,7 @@ import {
   isSameName,
   keyOfEntry,
   type ListChange,
-  type ListName,
+  type VenueListName,
   listEntry,
   listedNames,
   postalAddress,
@@ -14,13 +14,13 @@ import { TextField } from '../../../ui/field'
 import { eventsText, listsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
 import type { ActionState } from '../../../ui/use-action'
-import { type Problems, useChecked } from '../../../ui/use-form'
+import { type FormProblems, useChecked } from '../../../ui/use-form'
 import { PriceKindFields } from '../price-kind-fields'
 import { kindDraftOf, kindFrom, kindProblems } from '../price-kinds'
 import { AddressFields, WhereSelect } from './where-fields'
 
 interface EntryFormProps {
-  list: ListName
+  list: VenueListName
   entries: readonly UsedEntry[]
   /** The entry to change. Without it, the form adds one. */
   seen?: UsedEntry
@@ -36,14 +36,14 @@ export function EntryForm({ list, entries, seen, state, send, onClose }: EntryFo
   const name = draft.name.trim()
   const others = entries.filter(entry => !seen || keyOfEntry(entry) !== keyOfEntry(seen))
   const isPrice = list === 'priceTypes'
-  const findProblems = (): Problems => {
+  const findProblems = (): FormProblems => {
     if (isPrice) return kindProblems(draft, others)
     // A name that is changed to another one of the list merges with it.
     const isTaken = !seen && others.some(other => isSameName(other.name, name))
     const problem = isTaken
       ? eventsText.problems.sameName
       : textProblem(listedNames[list], name, eventsText.problems)
-    const found: Problems = problem ? { kindName: problem } : {}
+    const found: FormProblems = problem ? { kindName: problem } : {}
     if (typeof where === 'object')
       for (const field of postalAddress.keyof().options) {
         const wrong = textProblem(postalAddress.shape[field], where[field].trim(), eventsText.problems)

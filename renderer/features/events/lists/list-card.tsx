@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp, Pencil, Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
 import type { UsedEntry } from '#shared/events/lists-contract'
-import { keyOfEntry, type ListChange, type ListName } from '#shared/events/venue-lists'
+import { keyOfEntry, type ListChange, type VenueListName } from '#shared/events/venue-lists'
 import { terminal } from '../../../transport'
 import { IconButton } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -15,7 +15,7 @@ import { EntryForm } from './entry-form'
 const text = listsText
 
 interface ListCardProps {
-  list: ListName
+  list: VenueListName
   entries: readonly UsedEntry[]
   reload(): Promise<void>
 }

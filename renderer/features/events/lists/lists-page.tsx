@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { ListName } from '#shared/events/venue-lists'
+import type { VenueListName } from '#shared/events/venue-lists'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Chip } from '../../../ui/chip'
@@ -17,7 +17,7 @@ export const PricesPage = () => (
 export const ListsPage = () => <Lists title={manageText.pages.lists} names={['locations', 'eventTypes']} />
 
 /** Some of the venue's lists, one at a time. It follows what other managers change. */
-function Lists({ title, names }: { title: string; names: [ListName, ...ListName[]] }) {
+function Lists({ title, names }: { title: string; names: [VenueListName, ...VenueListName[]] }) {
   const [list, setList] = useState(names[0])
   const settingsAt = useTerminal(state => state.status?.welcomeRevision)
   const { state, answer: lists, run } = useRead(() => terminal.events.lists(), settingsAt)

@@ -2,7 +2,7 @@ import type { ListEntry, PostalAddress } from '#shared/events/venue-lists'
 import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
 import { listsText } from '../../../ui/text/later'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 
 const text = listsText.where
 const kinds = ['unsaid', 'house', 'away'] as const
@@ -26,7 +26,7 @@ export function WhereSelect({ where, onWhere }: WhereProps) {
 }
 
 /** The address of a location away from the venue; nothing for any other. */
-export function AddressFields({ where, problems, onWhere }: WhereProps & { problems: Problems }) {
+export function AddressFields({ where, problems, onWhere }: WhereProps & { problems: FormProblems }) {
   if (typeof where !== 'object') return null
   const field = (name: keyof PostalAddress) => ({
     name,

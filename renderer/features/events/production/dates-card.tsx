@@ -10,18 +10,18 @@ import { commonText } from '../../../ui/text'
 import { productionText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
 import { readTyped } from '../../../ui/typed-moment'
-import type { Problems } from '../problems'
+import type { EventProblems } from '../problems'
 import { DateGrid, type GridDate, withKeys } from './date-grid'
-import { isDay, type Series } from './series'
+import { isDay, type EventSeries } from './series'
 import { WeekPicker } from './week-picker'
 import { writePattern } from './write-pattern'
 
 const text = productionText.dates
 
 interface DatesCardProps {
-  series: Series
+  series: EventSeries
   dates: readonly GridDate[]
-  problems: Problems
+  problems: EventProblems
   /** On the venue's clock. */
   today: string
   /** How many coming performances the production of this name has. Undefined if there is no such production. */
@@ -29,7 +29,7 @@ interface DatesCardProps {
   /** The form says when the sale opens. */
   hasOpening: boolean
   doubt: string | undefined
-  onSeries(series: Series): void
+  onSeries(series: EventSeries): void
 }
 
 /** The pattern of a production's dates, typed or clicked, and the dates that it makes. */
@@ -37,7 +37,7 @@ export function DatesCard(props: DatesCardProps) {
   const { series, dates, problems, doubt, today, earlier, hasOpening, onSeries } = props
   const pattern = readPattern(series.pattern)
   const isRead = !('problem' in pattern)
-  const set = (part: Partial<Series>) => onSeries({ ...series, ...part })
+  const set = (part: Partial<EventSeries>) => onSeries({ ...series, ...part })
   const day = (name: 'first' | 'until', after: string) => {
     const value = series[name]
     return {

@@ -5,12 +5,12 @@ import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
-import type { Named } from './placing'
+import type { NamedBooking } from './placing'
 
 const text = productionText.overlap
 const shownAtMost = 3
 
-export type Overlap = Record<'own' | 'other', Named>
+export type Overlap = Record<'own' | 'other', NamedBooking>
 
 export const whenOf = ({ start }: { start: string }, timeZone: string): string =>
   `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`

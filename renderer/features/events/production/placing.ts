@@ -2,15 +2,15 @@ import { instantAt } from '#shared/base/local-time'
 import type { Event } from '#shared/events/event'
 import type { Scheduled } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
-import { type Booking, isSameHall } from '#shared/events/schedule'
+import { type HallBooking, isSameHall } from '#shared/events/schedule'
 import { isSameName } from '#shared/events/venue-lists'
 import type { EventDraft } from '../draft'
 
 /** A booking with the name of its event, and its start on the venue's clock where it comes from a draft. */
-export type Named = Booking & { name: string; local?: string }
+export type NamedBooking = HallBooking & { name: string; local?: string }
 
 /** When and where a draft takes place; nothing while it has no start. */
-export function bookingOf({ details, plan }: EventDraft, timeZone: string): Named[] {
+export function bookingOf({ details, plan }: EventDraft, timeZone: string): NamedBooking[] {
   const [start, end] = [details.start, details.end].map(local => {
     const at = instantAt(local, timeZone)
     return at === undefined ? undefined : new Date(at).toISOString()
@@ -51,5 +51,5 @@ export const kinWith = (productionId: string | undefined, schedule: readonly Sch
   loners: [],
 })
 
-export const hasStart = ({ performances }: Kin, { start }: Booking): boolean =>
+export const hasStart = ({ performances }: Kin, { start }: HallBooking): boolean =>
   performances.some(one => Date.parse(one.start) === Date.parse(start))

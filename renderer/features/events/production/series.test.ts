@@ -6,13 +6,13 @@ import type { EventDraft } from '../draft'
 import { byField } from '../field-kinds'
 import { detailsFrom } from '../reading'
 import { bookingOf, kinOf } from './placing'
-import { datesIn, draftsOn, type Series, startingAt, withFirstDay } from './series'
+import { datesIn, draftsOn, type EventSeries, startingAt, withFirstDay } from './series'
 import { writePattern } from './write-pattern'
 
 const timeZone = 'Europe/Berlin'
 const nowMs = Date.parse('2026-12-01T19:00:00Z')
 const usual = 'Tuesday to Friday 19:30, Saturday 14:30 and 19:30, Sunday 15:00, not on the 24th'
-const of = (part: Partial<Series>) =>
+const of = (part: Partial<EventSeries>) =>
   datesIn({ pattern: usual, first: '2026-12-08', until: '40', dropped: [], ...part }, nowMs, timeZone)
 
 const hamlet = (details: Partial<EventDraft['details']>): EventDraft => ({
@@ -58,7 +58,7 @@ describe('a series of dates', () => {
     expect(nights.dates).toEqual(['2027-03-21T02:30', '2027-04-04T02:30'])
   })
 
-  it.each<[Partial<Series>, string]>([
+  it.each<[Partial<EventSeries>, string]>([
     [{ pattern: ' ' }, 'pattern'],
     [{ pattern: 'Sat' }, 'pattern'],
     [{ pattern: 'Mon 19:30', until: '2026-12-09' }, 'pattern'],

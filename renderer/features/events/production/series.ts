@@ -16,12 +16,12 @@ import { commonText } from '../../../ui/text'
 import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
 import { withTimesPlaced } from '../loose-times'
-import type { Problems } from '../problems'
+import type { EventProblems } from '../problems'
 
 const text = productionText.problems
 
 /** Several dates, as they are typed. */
-export interface Series {
+export interface EventSeries {
   pattern: string
   /** A day, such as `2027-01-05`. */
   first: string
@@ -59,7 +59,7 @@ function lastNamed({ week, also }: DatePattern, first: string): string {
 }
 
 /** More dates begin after their run, unless the pattern names an earlier day to begin with. */
-export function withFirstDay(series: Series): Series {
+export function withFirstDay(series: EventSeries): EventSeries {
   const { run } = series
   if (!run) return series
   const pattern = readPattern(series.pattern)
@@ -96,17 +96,17 @@ function exceptionOutside({ not }: DatePattern, beginning: string, end: string):
 
 /** The dates of a series on the venue's clock, the dropped ones included, or why it has none. Past times are left out. */
 export function datesIn(
-  series: Series,
+  series: EventSeries,
   nowMs: number,
   timeZone: string,
-): { dates: string[]; problems: Problems; idleException?: string | undefined } {
+): { dates: string[]; problems: EventProblems; idleException?: string | undefined } {
   const { first } = series
   const pattern = readPattern(series.pattern)
   const last = 'problem' in pattern || !isDay(first) ? '' : lastNamed(pattern, first)
   const until = series.until || last
   const count = typedCount(until)
   const endsItself = until === '' && 'until' in pattern
-  const problems: Problems = {
+  const problems: EventProblems = {
     ...(series.pattern.trim() === '' && { pattern: text.noPattern }),
     ...('problem' in pattern && { pattern: questionOf(pattern) }),
     ...(!isDay(first) && { first: text.first }),

@@ -8,17 +8,17 @@ import { longDay } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
 import { withTimesPlaced } from '../loose-times'
-import type { Problems } from '../problems'
+import type { EventProblems } from '../problems'
 import type { GridDate } from './date-grid'
 import { bookingOf, hasStart, kinOf, kinWith } from './placing'
-import { datesIn, draftsOn, type Series } from './series'
+import { datesIn, draftsOn, type EventSeries } from './series'
 
 const text = productionText
 
 interface DatesOptions {
   typed: EventDraft
   /** Undefined for one date. */
-  series: Series | undefined
+  series: EventSeries | undefined
   schedule: readonly Scheduled[]
   original: Event | undefined
   /** A date that this form has sent is sent again, since its answer may have been lost. */
@@ -50,7 +50,7 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
     return { key: local, local, isChosen, warning, fixed: isThere ? text.dates.exists : undefined }
   })
   const none = made ? { pattern: text.problems.noneNew } : { start: text.dates.exists }
-  const problems: Problems = { ...(all.length > 0 && wanted.length === 0 && none), ...made?.problems }
+  const problems: EventProblems = { ...(all.length > 0 && wanted.length === 0 && none), ...made?.problems }
   return {
     drafts: wanted.map(date => date.draft),
     dates,

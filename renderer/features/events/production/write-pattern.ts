@@ -1,4 +1,4 @@
-import type { Dated, DatePattern } from '#shared/events/date-pattern'
+import type { DateRule, DatePattern } from '#shared/events/date-pattern'
 import { weekday } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
 
@@ -11,7 +11,7 @@ export const weekdayNames = Array.from({ length: 7 }, (_, n) => weekday(Date.UTC
 export function writePattern({ week, also, not, from, until }: DatePattern): string {
   const times = (all: readonly string[]) => all.join(` ${text.and} `)
   const span = (from: string, to: string) => (from === to ? from : `${from} ${text.to} ${to}`)
-  const dated = (one: Dated) =>
+  const dated = (one: DateRule) =>
     `${'from' in one ? span(text.day(one.from), text.day(one.to)) : text.turn(one.nth, weekdayNames[one.weekday] ?? '')} ${times(one.times)}`.trim()
   const days = week.map(times)
   const runs = days.flatMap((day, first) => {

@@ -11,11 +11,11 @@ import {
 } from '#shared/halls/edits/marks'
 import { curved, type RowShape, shapeOf, withRowStep, withSeatStep } from '#shared/halls/edits/row-shapes'
 import {
-  type Edited,
+  type PlanEditResult,
   everything,
   nothing,
   pictureId,
-  type Selection,
+  type PlanSelection,
   wholeRows,
   wholeSections,
 } from '#shared/halls/edits/selection'
@@ -25,7 +25,7 @@ import { editorText } from '../../../ui/text/later'
 import { thePicture } from './tools/picture'
 import type { Editor } from './use-editor'
 
-export interface Command {
+export interface EditorCommand {
   /** As it stands beside the command's button. */
   key: string
   /** What it works on. A command that needs nothing works on a plan that is only read too. */
@@ -33,9 +33,9 @@ export interface Command {
   run(editor: Editor): void
 }
 
-type Edit = (plan: HallPlan, selection: Selection, editor: Editor) => HallPlan | Edited
+type PlanEdit = (plan: HallPlan, selection: PlanSelection, editor: Editor) => HallPlan | PlanEditResult
 
-const editing = (key: string, needs: 'selection' | 'seats', edit: Edit): Command => ({
+const editing = (key: string, needs: 'selection' | 'seats', edit: PlanEdit): EditorCommand => ({
   key,
   needs,
   run(editor) {
@@ -46,7 +46,7 @@ const editing = (key: string, needs: 'selection' | 'seats', edit: Edit): Command
 })
 
 /** Changes a figure of the selected rows by `by`. */
-const stepping = (key: string, figure: keyof RowShape, by: number): Command =>
+const stepping = (key: string, figure: keyof RowShape, by: number): EditorCommand =>
   editing(key, 'seats', (plan, selection) => {
     const now = shapeOf(plan, selection)[figure]
     return now === undefined ? plan : rowEdits[figure](plan, selection, (Math.round(now / by) + 1) * by)
@@ -180,18 +180,18 @@ export const commands = {
         setTab('section')
       }),
   },
-} satisfies Record<string, Command>
-export type CommandName = keyof typeof commands
+} satisfies Record<string, EditorCommand>
+export type EditorCommandName = keyof typeof commands
 
 /** Paints the selected seats with the zone at `place` in the plan's list. */
-export const painting = (place: number): Command =>
+export const painting = (place: number): EditorCommand =>
   editing(String(place + 1), 'seats', (plan, selection) => {
     const zone = plan.zones[place]
     return zone ? marked(plan, selection, { zone: zone.zoneId }) : plan
   })
 
 /** Runs a command, or says what it lacks. */
-export function carryOut(editor: Editor, { needs, run }: Command): void {
+export function carryOut(editor: Editor, { needs, run }: EditorCommand): void {
   const { isReadOnly, placing, seats, selection, say } = editor
   const hasSeats = !placing && seats.length > 0
   const hasAny = hasSeats || (!placing && selection.shapes.size > 0)

@@ -3,7 +3,7 @@ import { selectionOf } from '#shared/halls/edits/selection'
 import type { HallPlan } from '#shared/halls/plan'
 import { Button } from '../../../ui/button'
 import { editorText } from '../../../ui/text/later'
-import type { Command } from './commands'
+import type { EditorCommand } from './commands'
 import { EditorMap } from './map/editor-map'
 import { Panel } from './panel/panel'
 import { ProblemLine, usePlanCheck } from './problem-line'
@@ -29,7 +29,7 @@ export function HallEditor({ plan, licensedCapacity, onPlan }: HallEditorProps) 
   const latest = useCallback(() => rendered.current, [])
 
   const concerned = check.problems[0]?.seats ?? []
-  const showProblem: Command = {
+  const showProblem: EditorCommand = {
     key: 'E',
     run() {
       if (concerned.length === 0) return

@@ -2,8 +2,8 @@ import { type RefObject, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import {
   nothing,
-  type Selection,
-  type Shape,
+  type PlanSelection,
+  type PlanShape,
   selectedSeats,
   selectedShapes,
 } from '#shared/halls/edits/selection'
@@ -33,7 +33,7 @@ export interface Cursor {
 export interface MapHandle extends ZoomActs {
   focus(): void
   /** Brings the selection into sight. */
-  reveal(selection: Selection): void
+  reveal(selection: PlanSelection): void
 }
 
 /** The editor's state, and everything that changes it. Commands, the map and the panel share it. */
@@ -41,10 +41,10 @@ export interface Editor {
   plan: HallPlan
   drawn: DrawnPlan
   isReadOnly: boolean
-  selection: Selection
+  selection: PlanSelection
   /** The selected things that the plan has: undo may have taken some away. */
   seats: FoundSeat[]
-  shapes: Shape[]
+  shapes: PlanShape[]
   cursor: Cursor | undefined
   /** The tool in use; undefined while selecting. */
   placing: Placing | undefined
@@ -56,9 +56,9 @@ export interface Editor {
   notice: string | undefined
   rootRef: RefObject<HTMLDivElement | null>
   mapRef: RefObject<MapHandle | null>
-  select(selection: Selection, cursor?: Cursor): void
+  select(selection: PlanSelection, cursor?: Cursor): void
   /** Makes `plan` the next step of the history. */
-  edit(plan: HallPlan, selection?: Selection): void
+  edit(plan: HallPlan, selection?: PlanSelection): void
   setPlacing(placing: Placing | undefined): void
   setOptions(options: Partial<ToolOptions>): void
   setTab(tab: Tab): void
@@ -82,7 +82,7 @@ export function useEditor(plan: HallPlan, onPlan: ((plan: HallPlan) => void) | u
   const seats = useMemo(() => selectedSeats(plan, selection), [plan, selection])
   const shapes = useMemo(() => selectedShapes(plan, selection), [plan, selection])
 
-  function select(next: Selection, at?: Cursor) {
+  function select(next: PlanSelection, at?: Cursor) {
     const [first] = next.seats
     setSelection(next)
     setCursor(at ?? (first === undefined ? cursor : { seatId: first, anchor: first }))

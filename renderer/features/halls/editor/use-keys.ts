@@ -4,12 +4,12 @@ import { middleOf, origin, type Point, plus, usualStep } from '#shared/halls/edi
 import { between, selectionOf, toggled } from '#shared/halls/edits/selection'
 import { walked } from '../../../seat-map/roving'
 import { latinKey } from '../../../ui/latin-key'
-import { type Command, carryOut, commands, painting } from './commands'
+import { type EditorCommand, carryOut, commands, painting } from './commands'
 import { place, takeTool } from './tools/placing'
-import { type Tool, toolKeys } from './tools/tools'
+import { type EditorTool, toolKeys } from './tools/tools'
 import type { Editor } from './use-editor'
 
-export const taking = (tool: Tool): Command => ({
+export const taking = (tool: EditorTool): EditorCommand => ({
   key: toolKeys[tool],
   needs: 'editing',
   run: editor => takeTool(editor, tool),
@@ -18,9 +18,9 @@ export const taking = (tool: Tool): Command => ({
 /** The first nine zones have a key. */
 export const zonesWithKeys = 9
 
-const allCommands: Command[] = [
+const allCommands: EditorCommand[] = [
   ...Object.values(commands),
-  ...(Object.keys(toolKeys) as Tool[]).map(taking),
+  ...(Object.keys(toolKeys) as EditorTool[]).map(taking),
   ...Array.from({ length: zonesWithKeys }, (_, place) => painting(place)),
   { ...commands.remove, key: 'Backspace' },
 ]
@@ -41,7 +41,7 @@ function nameOf(event: KeyboardEvent): string {
 const withOwnKeys = 'input:not([type=checkbox], [type=color]), textarea, select, [role=menu], [role$=dialog]'
 
 /** Handles the editor's keys wherever the focus is. `more` are commands that depend on the plan. */
-export function useKeys(editor: Editor, more: readonly Command[]): void {
+export function useKeys(editor: Editor, more: readonly EditorCommand[]): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const { target, key } = event
     if (event.defaultPrevented || !(target instanceof Element)) return

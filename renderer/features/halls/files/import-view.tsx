@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { PlanFile } from '#shared/halls/files/open'
-import type { Answers } from '#shared/halls/files/reading'
-import { openQuestionsOf, type Trial, trialOf, unreadIn } from '#shared/halls/files/trial'
+import type { PlanAnswers } from '#shared/halls/files/reading'
+import { openQuestionsOf, type PlanImportPreview, trialOf, unreadIn } from '#shared/halls/files/trial'
 import { type HallPlan, placesOf } from '#shared/halls/plan'
 import { Button } from '../../../ui/button'
 import { planFilesText as text } from '../../../ui/text/later'
@@ -26,7 +26,7 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
   useEffect(() => void bring(takeWaitingPlan()), [bring])
   const { name = '', file } = brought ?? {}
   // A file that is mended and brought again keeps its answers.
-  const [given, setGiven] = useState<Record<string, Answers>>({})
+  const [given, setGiven] = useState<Record<string, PlanAnswers>>({})
   const answers = given[name]
   const { trial, refusal } = useMemo(() => tried(file, plan, answers), [file, plan, answers])
   const input = useRef<HTMLInputElement>(null)
@@ -82,13 +82,13 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
   )
 }
 
-function unreadOf(trial: Trial): string | undefined {
+function unreadOf(trial: PlanImportPreview): string | undefined {
   const [open, unread] = [openQuestionsOf(trial).length, unreadIn(trial)]
   if (open > 0) return text.unanswered(open)
   return unread > 0 ? text.unread(unread) : undefined
 }
 
-function tried(file: PlanFile | undefined, before: HallPlan, answers: Answers = {}) {
+function tried(file: PlanFile | undefined, before: HallPlan, answers: PlanAnswers = {}) {
   try {
     return { trial: file && trialOf(file, { names: text.names, answers, before }) }
   } catch (error) {

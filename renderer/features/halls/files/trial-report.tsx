@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { PlanFile } from '#shared/halls/files/open'
-import { answersTo, keyOf, type Question } from '#shared/halls/files/reading'
-import { faultsOf, type Trial } from '#shared/halls/files/trial'
+import { answersTo, keyOf, type PlanQuestion } from '#shared/halls/files/reading'
+import { faultsOf, type PlanImportPreview } from '#shared/halls/files/trial'
 import { type HallPlan, seatsIn } from '#shared/halls/plan'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -11,17 +11,17 @@ import { planFilesText as text } from '../../../ui/text/later'
 
 const rejectionsShown = 50
 
-interface TrialReportProps {
+interface PreviewReportProps {
   name: string
   form: PlanFile['form']
-  trial: Trial
+  trial: PlanImportPreview
   before: HallPlan
   onAnswer(key: string, answer: string): void
   onChoose(): void
 }
 
 /** What was read from a file, what was rejected, and the questions with their answers. */
-export function TrialReport({ name, form, trial, before, onAnswer, onChoose }: TrialReportProps) {
+export function TrialReport({ name, form, trial, before, onAnswer, onChoose }: PreviewReportProps) {
   const { plan, seats, questions } = trial
   const standing = plan.standing.reduce((sum, { capacity }) => sum + capacity, 0)
   const compared = useMemo(() => comparison(before, trial), [before, trial])
@@ -66,13 +66,13 @@ export function TrialReport({ name, form, trial, before, onAnswer, onChoose }: T
 }
 
 /** Tickets stay with the seats that stay, so the manager should see how many these are. */
-function comparison(before: HallPlan, { plan, seats }: Trial): string | undefined {
+function comparison(before: HallPlan, { plan, seats }: PlanImportPreview): string | undefined {
   const old = new Set([...seatsIn(before)].map(({ seat }) => seat.seatId))
   const kept = [...seatsIn(plan)].filter(({ seat }) => old.has(seat.seatId)).length
   return old.size > 0 ? text.compared(kept, seats - kept, old.size - kept) : undefined
 }
 
-function Asked({ question, onAnswer }: { question: Question; onAnswer(answer: string): void }) {
+function Asked({ question, onAnswer }: { question: PlanQuestion; onAnswer(answer: string): void }) {
   const { id, about, answer, count, examples } = question
   const words: Record<string, string> = text.questions[id].answers
   const label = text.questions[id].ask(count, about)
@@ -94,7 +94,7 @@ function Asked({ question, onAnswer }: { question: Question; onAnswer(answer: st
   )
 }
 
-function Rejections({ trial: { rejected } }: { trial: Trial }) {
+function Rejections({ trial: { rejected } }: { trial: PlanImportPreview }) {
   const lines = rejected
     .slice(0, rejectionsShown)
     .map(({ line, reason, value }) => text.inLine(line, text.rejections[reason](value)))

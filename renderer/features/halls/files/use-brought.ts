@@ -5,7 +5,7 @@ import { planFilesText as text } from '../../../ui/text/later'
 import { bytesOf, useBroughtFile } from '../../../ui/use-brought-file'
 
 /** What somebody has chosen, dropped or pasted. It has neither `file` nor `refusal` while it is being read. */
-export interface Brought {
+export interface UploadedPlan {
   name: string
   file?: PlanFile
   refusal?: Sentence
@@ -14,7 +14,7 @@ export interface Brought {
 export const refusalOf = (error: unknown): Sentence =>
   error instanceof UnreadableFile ? text.unreadable[error.reason](error.figure) : text.cannotOpen
 
-async function opened(content: File): Promise<Brought> {
+async function opened(content: File): Promise<UploadedPlan> {
   const { name, size } = content
   try {
     checkBeginning(size, await bytesOf(content.slice(0, beginningBytes)))

@@ -5,7 +5,7 @@ import { unpackPlan } from '#shared/halls/packed'
 import { emptyPlan, type HallPlan, seatCountOf } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'
 import type { LayoutId } from '../paths'
-import type { PlanKeeper } from './kept-plan'
+import type { PlanDraftStore } from './kept-plan'
 
 export interface EditingState {
   /** Every plan of this window, the oldest first. `at` is the one that is shown; the plans after it were undone. */
@@ -19,7 +19,7 @@ export interface EditingState {
   leftOver: 'shown' | 'under-undo' | undefined
 }
 
-type Halls = Pick<
+type HallsClient = Pick<
   TerminalClient['halls'],
   'open' | 'close' | 'readNewest' | 'storePiece' | 'save' | 'publish'
 >
@@ -35,7 +35,7 @@ const restMs = ({ sections }: HallPlan) =>
 export type Editing = ReturnType<typeof createEditing>
 
 /** One window's work on a layout: its plans for undo, and the saving of the shown plan as the draft. Draws nothing. */
-export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keeper: PlanKeeper) {
+export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId, keeper: PlanDraftStore) {
   const editorId = newId()
   const to = { hallId, layoutId, editorId }
   const store = createStore<EditingState>(() => ({
@@ -64,7 +64,7 @@ export function createEditing(halls: Halls, { hallId, layoutId }: LayoutId, keep
     const plan = shownPlan(store.getState())
     if (!plan || !mayEdit || !isUnsaved(store.getState())) return
     await halls.open({ hallId, editorId, takeOver: false })
-    const save: Halls['save'] = input => {
+    const save: HallsClient['save'] = input => {
       unanswered.add(input.textId)
       return halls.save(input)
     }

@@ -9,7 +9,7 @@ export interface KeptPlan {
 }
 
 /** Keeps one user's unsaved plan of one layout on this computer, past the end of its window. */
-export interface PlanKeeper {
+export interface PlanDraftStore {
   read(): KeptPlan | undefined
   write(kept: KeptPlan | undefined): void
 }
@@ -19,7 +19,7 @@ const stored = z.object({ pieces: z.array(z.string()), basedOn: z.string().optio
 export function planKeeper(
   memory: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
   name: string,
-): PlanKeeper {
+): PlanDraftStore {
   const key = `ticketcd.unsaved-plan ${name}`
   return {
     read() {

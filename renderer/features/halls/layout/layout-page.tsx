@@ -22,7 +22,7 @@ const text = hallsText.layout
 /** The key that takes a plan also publishes it. Pressed twice within this time, it only takes the plan. */
 const samePressMs = 500
 
-type View = 'editor' | 'typing' | 'import'
+type LayoutPageView = 'editor' | 'typing' | 'import'
 
 /** The newest plan of a layout: it is typed, imported or drawn here, saved as the draft by itself, and published. */
 export function LayoutPage(id: LayoutId) {
@@ -35,7 +35,7 @@ function Layout(found: FoundLayout) {
   const id = { hallId, layoutId: layout.layoutId }
   const [newest] = layout.versions
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
-  const [chosen, choose] = useState<View | undefined>(() => useWaitingPlan.getState().file && 'import')
+  const [chosen, choose] = useState<LayoutPageView | undefined>(() => useWaitingPlan.getState().file && 'import')
   const takenAt = useRef(Number.NEGATIVE_INFINITY)
   // What became of publishing is shown until the plan changes.
   const [tried, setTried] = useState<HallPlan>()

@@ -22,8 +22,8 @@ import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { DrawerQuestion } from '../../selling/drawer/drawer-question'
 import { partsKept } from '../../selling/tender/tender-store'
-import type { Choice } from '../order/use-choice'
-import { type Act, type ActName, actsOf, type FormName, otherWayKey, type WhyNot } from '../rules/acts'
+import type { TicketSelection } from '../order/use-choice'
+import { type OrderAction, type ActName, actsOf, type FormName, otherWayKey, type WhyNot } from '../rules/acts'
 import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
 import { dueInCashMinor, dueInWords, giveGiftCard, leavesAtOnce, payBack } from './called-off-acts'
@@ -47,7 +47,7 @@ const digitsChoose = (name: ActName) =>
   !document.querySelector('input[type=password]')
 
 /** The acts that the order allows now, each with its key. The chosen act's form replaces the list. */
-export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice }) {
+export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSelection }) {
   const { orderId } = view.order
   const nowMs = useNow(tickMs)
   const [, navigate] = useLocation()
@@ -150,7 +150,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     else navigate('/counter')
   }
 
-  function nameOf({ name, key }: Act): string {
+  function nameOf({ name, key }: OrderAction): string {
     if (name === 'collect' && view.order.invoice) return ordersText.payInvoice
     if (name === 'exchange') return ordersText.exchangeThese(ordersText.tickets(meant.length))
     if (name === 'money-back') return `${ordersText.acts[name]}: ${dueInWords(view.order)}`
@@ -220,7 +220,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
 }
 
 function ActButton(props: {
-  act: Act
+  act: OrderAction
   name: string
   isFirst: boolean
   disabled: boolean

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { z } from 'zod'
 import { amountMinor } from '#shared/base/money'
 import { goodsRows } from '#shared/codes/goods'
-import { type Article, article } from '#shared/codes/goods-contract'
+import { type MerchandiseItem, article } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { goodsMinor, keptLines } from '#shared/orders/order-rules'
@@ -121,12 +121,12 @@ function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing
 }
 
 /** The venue's articles. The key adds the only one, or leads to their buttons. */
-function Articles(props: { currency: string; added: readonly Article[]; onAdded(added: Article[]): void }) {
+function Articles(props: { currency: string; added: readonly MerchandiseItem[]; onAdded(added: MerchandiseItem[]): void }) {
   const { currency, added, onAdded } = props
   const onSale = useTerminal(state => state.welcome?.goods)
   const articles = onSale?.isRaised ? onSale.articles.filter(article => article.currency === currency) : []
   const list = useRef<HTMLDivElement>(null)
-  const add = (article: Article) => {
+  const add = (article: MerchandiseItem) => {
     onAdded([...added, article])
     // The next Enter takes the money.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()

@@ -2,14 +2,14 @@ import type { PaymentMethod } from '#shared/orders/order'
 import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 
-interface Part {
+interface RefundPart {
   id: string
   method: PaymentMethod
   amountMinor: number
 }
 
 /** The amounts to refund, by payment method. */
-export function Parts({ parts, currency }: { parts: readonly Part[]; currency: string }) {
+export function Parts({ parts, currency }: { parts: readonly RefundPart[]; currency: string }) {
   return (
     <ul className="rounded-control bg-sunken px-3 py-1.5">
       {parts.map(({ id, method, amountMinor }) => (

@@ -27,7 +27,7 @@ import { useOpenAct } from './open-act'
 import { costsNow, leaveWhenDone, steps } from './steps'
 
 const text = ordersText.change
-type Change = Pick<Parameters<typeof terminal.orders.changeReservation>[0], 'without' | 'retype'>
+type ReservationEdit = Pick<Parameters<typeof terminal.orders.changeReservation>[0], 'without' | 'retype'>
 
 /** The frame of a change: what the reservation costs afterwards, and what becomes of its deposit. */
 function ChangeForm(
@@ -35,7 +35,7 @@ function ChangeForm(
     title: string
     confirm: string
     totalMinor: number
-    change: Change | undefined
+    change: ReservationEdit | undefined
     children?: React.ReactNode
   },
 ) {

@@ -12,13 +12,13 @@ import { Choices, Form, Sum } from './form'
 import { leaveWhenDone, steps } from './steps'
 
 const outcomes = ['charged', 'not-charged', 'refund-due'] as const
-type Outcome = (typeof outcomes)[number]
+type PaymentOutcomeChoice = (typeof outcomes)[number]
 
 /** Records the outcome of a card payment whose device did not answer, and who vouches for it. */
 export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const role = useUser()?.role
-  const [outcome, setOutcome] = useState<Outcome>()
+  const [outcome, setOutcome] = useState<PaymentOutcomeChoice>()
   const [by, setBy] = useState<'device' | 'supervisor'>('device')
   const [reference, setReference] = useState('')
   const [reason, setReason] = useState('')
@@ -59,7 +59,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
         <Money minor={card?.amountMinor ?? 0} currency={currency} />
       </Sum>
       {cashMinor > 0 && <p>{ordersText.cashBeside(cashMinor, currency)}</p>}
-      <Choices<Outcome>
+      <Choices<PaymentOutcomeChoice>
         label={ordersText.outcome}
         columns={1}
         value={outcome}

@@ -8,7 +8,7 @@ import { askForShift } from '../../../stores/drawers'
  * A step on an order, from the button press until its outcome is certain. `did` is the message shown once it is done,
  * and `next` tells the cashier what to do with the money.
  */
-export interface Step {
+export interface CompletedOrderStep {
   orderId: string
   operationId: string
   did: string
@@ -19,10 +19,10 @@ export interface Step {
 /** The state of the page's step. While it is `sending` the outcome is unknown; `refused` and `not-done` are certain. */
 export type StepState =
   | { is: 'none' }
-  | { is: 'sending'; step: Step }
-  | { is: 'refused'; step: Step; failure: unknown }
-  | { is: 'done'; step: Step; order: Order; checked: boolean }
-  | { is: 'not-done'; step: Step }
+  | { is: 'sending'; step: CompletedOrderStep }
+  | { is: 'refused'; step: CompletedOrderStep; failure: unknown }
+  | { is: 'done'; step: CompletedOrderStep; order: Order; checked: boolean }
+  | { is: 'not-done'; step: CompletedOrderStep }
 
 /** The order with a step that is done. The page's own may still lack the step, or have later news of a card. */
 export const orderAfter = ({ step, order }: Extract<StepState, { is: 'done' }>, onPage: Order): Order =>
@@ -53,7 +53,7 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
     store.setState(state, true)
   }
 
-  function ended(step: Step, certain: StepEnd) {
+  function ended(step: CompletedOrderStep, certain: StepEnd) {
     if (certain.how === 'done') end({ is: 'done', step, order: certain.order, checked: certain.wasLost })
     else if (certain.refused === undefined) end({ is: 'not-done', step })
     else end({ is: 'refused', step, failure: certain.refused })
@@ -67,9 +67,9 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
      * @param send calls the terminal with the step's id
      */
     async run(
-      what: Pick<Step, 'orderId' | 'did' | 'changeMinor'> & {
+      what: Pick<CompletedOrderStep, 'orderId' | 'did' | 'changeMinor'> & {
         act: string
-        next?: Step['next'] | (() => Step['next'])
+        next?: CompletedOrderStep['next'] | (() => CompletedOrderStep['next'])
       },
       send: (ids: { orderId: string; operationId: string }) => Promise<Order>,
     ): Promise<void> {
@@ -78,7 +78,7 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
       if (before.is === 'sending') return
       if (drawn?.what !== `${orderId} ${act}`) drawn = { what: `${orderId} ${act}`, operationId: newId() }
       const said = typeof next === 'function' ? {} : { next }
-      const step: Step = {
+      const step: CompletedOrderStep = {
         orderId,
         operationId: drawn.operationId,
         did,
@@ -114,5 +114,5 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
 
 function pendingIn(storage: StepsOptions['storage']): StepState {
   const text = storage.getItem(storageName)
-  return text === null ? { is: 'none' } : { is: 'sending', step: JSON.parse(text) as Step }
+  return text === null ? { is: 'none' } : { is: 'sending', step: JSON.parse(text) as CompletedOrderStep }
 }

@@ -10,8 +10,8 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../../selling/keys/keys'
 import { Choices } from './form'
 
-type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer' | 'donation' | 'agency'>
-const usualWays: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
+type RefundMethodChoice = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer' | 'donation' | 'agency'>
+const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'transfer']
 
 /**
  * A form's choice of how money goes back. `way` and `to` are undefined while several parts go back as they `came`.
@@ -29,13 +29,13 @@ export function useWayBack(
     mustChoose || (wantsOtherWay && came.every(({ to }) => to.method === 'cash')),
   )
   /** The way that the cashier has chosen instead of those by which the money came. */
-  const [other, setOther] = useState<{ way: Way; reference: string } | undefined>(
+  const [other, setOther] = useState<{ way: RefundMethodChoice; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
   /** Arrow keys may only pass a way, so they leave the focus among the ways. */
   const [isPicked, setPicked] = useState(false)
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
-  const ways: readonly Way[] = [
+  const ways: readonly RefundMethodChoice[] = [
     ...usualWays,
     ...(takesDonations && !isDonation ? (['donation'] as const) : []),
     ...(isWithAgency ? (['agency'] as const) : []),
@@ -44,7 +44,7 @@ export function useWayBack(
   const way = other?.way ?? only?.to.method
   const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')
   const isDriven = way === 'card' && drivesCards()
-  function chooseWay(value: Way | 'as-paid') {
+  function chooseWay(value: RefundMethodChoice | 'as-paid') {
     setUnchosen(false)
     setPicked(!document.activeElement?.matches('[type=radio]:focus-visible'))
     setOther(value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' })
@@ -60,7 +60,7 @@ export function useWayBack(
           ? { method: way, code: said }
           : { method: way, ...(said && { reference: said }) }
   const choices = (
-    <Choices<Way | 'as-paid'>
+    <Choices<RefundMethodChoice | 'as-paid'>
       label={ordersText.method}
       value={isUnchosen ? undefined : (way ?? 'as-paid')}
       options={[

@@ -14,7 +14,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { documentsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
-interface Offer {
+interface DocumentOption {
   what: DocumentKind
   name: string
   places?: Place[]
@@ -24,7 +24,7 @@ interface Offer {
 /** The order's PDFs: the chosen tickets (one per page, or three for an office printer), receipt and invoice. */
 export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonly TicketLine[] }) {
   const { orderId, status, invoice, payments } = order
-  const open = useAction(async ({ name: _, ...asked }: Offer) =>
+  const open = useAction(async ({ name: _, ...asked }: DocumentOption) =>
     showDocument(await terminal.paper.pdf({ orderId, ...asked })),
   )
   const print = useAction(async () => void (await terminal.paper.printReceipt({ orderId })))
@@ -38,7 +38,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
     .map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const hasReceipt = payments.some(payment => payment.receipt) || (status === 'reserved' && !invoice)
   const refunds = [...new Set(order.refunds.flatMap(refund => refund.receipt ?? []))]
-  const offers: Offer[] = [
+  const offers: DocumentOption[] = [
     ...(hasValidTickets(order) && places.length > 0
       ? [{ what: 'tickets' as const, name: text.tickets(places.length), places }]
       : []),

@@ -6,7 +6,7 @@ import { pause } from '../../../transport/waiting'
 type Recent = (FindOrders['of'] & { by: 'recent' })['at']
 
 /** The search and its results so far. They are kept while an order is open, and cleared on leaving the screen. */
-export interface Finding {
+export interface OrderSearchState {
   text: string
   /** Without a text: the last orders of this till, or of all. */
   recent: Recent
@@ -23,7 +23,7 @@ export interface Finding {
   failure: unknown
 }
 
-export const useFinding = create<Finding>(() => ({
+export const useFinding = create<OrderSearchState>(() => ({
   text: '',
   recent: 'this-terminal',
   isChosen: false,
@@ -42,10 +42,10 @@ const pauseMs = 120
 
 let asking = new AbortController()
 
-const ofState = ({ text, recent }: Finding): FindOrders['of'] =>
+const ofState = ({ text, recent }: OrderSearchState): FindOrders['of'] =>
   text.trim() === '' ? { by: 'recent', at: recent } : { by: 'text', text: text.trim() }
 
-async function found(state: Finding) {
+async function found(state: OrderSearchState) {
   const from = async (recent: Recent) => ({
     ...(await terminal.orders.find({ of: ofState({ ...state, recent }) })),
     recent,
@@ -114,7 +114,7 @@ export function refresh(): Promise<void> {
 }
 
 /** Waits for the results of the current text, since Enter may come before the answer. */
-export async function settled(): Promise<Finding> {
+export async function settled(): Promise<OrderSearchState> {
   if (useFinding.getState().busy) await ask(0)
   return useFinding.getState()
 }

@@ -4,10 +4,10 @@ import { Button } from '../../../ui/button'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { ticketKey } from '../rules/ticket-key'
-import type { Choice } from './use-choice'
+import type { TicketSelection } from './use-choice'
 
 /** Where an order has more than one person's tickets: a button for each season ticket, which ticks all its dates. */
-export function SeasonChoices({ kept, choice }: { kept: readonly TicketLine[]; choice: Choice }) {
+export function SeasonChoices({ kept, choice }: { kept: readonly TicketLine[]; choice: TicketSelection }) {
   const tickets = seasonTicketsIn(kept).filter(dates => dates.length < kept.length)
   if (tickets.length === 0) return null
   function toggle(dates: readonly TicketLine[]) {

@@ -17,18 +17,18 @@ import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
 import { ticketKey } from '../rules/ticket-key'
 import { SeasonChoices } from './season-choices'
-import type { Choice } from './use-choice'
+import type { TicketSelection } from './use-choice'
 
 const minuteMs = 60_000
 
-interface Shown {
+interface OrderTicketRow {
   line: TicketLine
   /** What happened to the ticket, if the order no longer has it. */
   gone?: keyof typeof ordersText.gone
 }
 
 /** The order's tickets, by event. Those that it still has can be ticked for an act. */
-export function TicketsCard({ order, choice }: { order: Order; choice: Choice }) {
+export function TicketsCard({ order, choice }: { order: Order; choice: TicketSelection }) {
   const chosen = new Set(choice.tickets.map(ticketKey))
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
@@ -115,7 +115,7 @@ function TicketRow({
   onToggle,
 }: {
   line: TicketLine
-  gone: Shown['gone']
+  gone: OrderTicketRow['gone']
   /** The seat on the guest's ticket, if a move has changed it. */
   onPaper: NamedPlace | undefined
   currency: string
@@ -192,7 +192,7 @@ function TicketRow({
 }
 
 /** The tickets that the order still has, then the others with what happened to them. */
-function ticketsOf(order: Order): Shown[] {
+function ticketsOf(order: Order): OrderTicketRow[] {
   const kept = inListOrder(keptLines(order))
   const wasLetGo = order.status === 'released'
   const gone = order.lines.filter(line => !kept.includes(line))
@@ -210,10 +210,10 @@ function ticketsOf(order: Order): Shown[] {
   ]
 }
 
-function byEvent(tickets: readonly Shown[]) {
+function byEvent(tickets: readonly OrderTicketRow[]) {
   const events = new Map<
     string,
-    { eventId: string; eventName: string; eventStart: string; tickets: Shown[] }
+    { eventId: string; eventName: string; eventStart: string; tickets: OrderTicketRow[] }
   >()
   for (const ticket of tickets) {
     const { eventId, eventName, eventStart } = ticket.line

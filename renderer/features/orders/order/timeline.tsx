@@ -12,7 +12,7 @@ import { formatMoney, named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
-import { type Happening, timelineOf } from '../rules/timeline'
+import { type TimelineItem, timelineOf } from '../rules/timeline'
 
 const minuteMs = 60_000
 /** Of a group, the tickets' card has the other seats. */
@@ -64,7 +64,7 @@ export function Timeline({ view }: { view: OrderView }) {
   )
 }
 
-function titleOf({ id, what, refunds, paidBack = [] }: Happening, { rebooked }: OrderView['order']): string {
+function titleOf({ id, what, refunds, paidBack = [] }: TimelineItem, { rebooked }: OrderView['order']): string {
   if (rebooked?.some(rebooking => rebooking.operationId === id)) return ordersText.acts['other-date']
   const isDue = what === 'refund' && refunds.some(({ status, dueSince }) => status === 'due' || dueSince)
   if (isDue) return ordersText.returnedAndDue
@@ -74,12 +74,12 @@ function titleOf({ id, what, refunds, paidBack = [] }: Happening, { rebooked }: 
 }
 
 /** A till that recovers or releases an order by itself acts under its own id. */
-function whoOf({ what, who, terminalId }: Happening): string {
+function whoOf({ what, who, terminalId }: TimelineItem): string {
   if (who === terminalId) return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
   return terminalId && terminalId !== tillElsewhere ? ordersText.by(who, terminalId) : who
 }
 
-function toneOf({ what }: Happening): Tone {
+function toneOf({ what }: TimelineItem): Tone {
   if (what === 'sold' || what === 'sale') return 'ok'
   if (what === 'begun' || what === 'payment-begun' || what === 'payment-refund-due') return 'warn'
   if (what === 'reserved' || what === 'invoiced' || what === 'reservation-extended') return 'accent'
@@ -87,7 +87,7 @@ function toneOf({ what }: Happening): Tone {
 }
 
 function detailsOf(
-  happening: Happening,
+  happening: TimelineItem,
   order: OrderView['order'],
   when: (instant: string) => string,
 ): string[] {
@@ -147,7 +147,7 @@ function detailsOf(
   ].flatMap(line => line || [])
 }
 
-function exchangeLines({ id }: Happening, order: OrderView['order'], when: (instant: string) => string) {
+function exchangeLines({ id }: TimelineItem, order: OrderView['order'], when: (instant: string) => string) {
   const exchange = order.exchanges?.find(exchange => exchange.operationId === id)
   if (!exchange) return []
   const inWords = (lines: TicketLine[]) => {

@@ -58,4 +58,4 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
     },
   }
 }
-export type Choice = ReturnType<typeof useChoice>
+export type TicketSelection = ReturnType<typeof useChoice>

@@ -5,10 +5,10 @@ import { feedRefused } from '../../../stores/session'
 import { terminal } from '../../../transport'
 
 /** The state of the open order, which follows changes from any till. */
-export type OrderState = { is: 'loading' } | { is: 'shown'; view: OrderView } | { is: 'not-found' }
+export type OrderLoadState = { is: 'loading' } | { is: 'shown'; view: OrderView } | { is: 'not-found' }
 
-export function useOrder(orderId: string, isLocked: boolean): OrderState {
-  const [state, setState] = useState<OrderState>({ is: 'loading' })
+export function useOrder(orderId: string, isLocked: boolean): OrderLoadState {
+  const [state, setState] = useState<OrderLoadState>({ is: 'loading' })
   // biome-ignore lint/correctness/useExhaustiveDependencies: a missing order may be there once its lock is lifted
   useEffect(() => {
     const show = (view: OrderView) => setState({ is: 'shown', view })

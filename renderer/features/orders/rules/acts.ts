@@ -49,7 +49,7 @@ export type WhyNot =
 export const keysBesideActs = { handOut: 'Alt+J', leave: 'Alt+Z', mail: 'Alt+M' } as const
 type ActKey = Exclude<Chord, (typeof keysBesideActs)[keyof typeof keysBesideActs]>
 
-export interface Act {
+export interface OrderAction {
   name: ActName
   key: ActKey
   whyNot?: WhyNot
@@ -99,7 +99,7 @@ export function actsOf({
   nowMs,
 }: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed' | 'over' | 'firstPayments'> & {
   nowMs: number
-}): Act[] {
+}): OrderAction[] {
   const note = order.status === 'other' || order.erasedAt ? [] : (['note'] as const)
   const isOwed = dueCalledOff(order).length > 0
   const calledOff = [

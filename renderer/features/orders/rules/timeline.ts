@@ -14,14 +14,14 @@ import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 
 /** How an order began. */
-export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun' | 'imported'
+export type OrderOrigin = 'sold' | 'reserved' | 'invoiced' | 'begun' | 'imported'
 
 /** One entry of an order's history, as data; the page puts it into words. */
-export interface Happening {
+export interface TimelineItem {
   id: string
   at: string
   /** How the order began, or a step's audit action. */
-  what: Beginning | (string & {})
+  what: OrderOrigin | (string & {})
   /** A name where it is known, else the username. */
   who: string
   terminalId: string | undefined
@@ -47,7 +47,7 @@ export function timelineOf({
   order,
   people,
   said,
-}: Pick<OrderView, 'order' | 'people' | 'said'>): Happening[] {
+}: Pick<OrderView, 'order' | 'people' | 'said'>): TimelineItem[] {
   const steps = order.steps ?? []
   const name = (username: string) => people[username] ?? username
   const happened = steps.map(step => happeningOf(order, step, name, said[step.operationId] ?? {}))
@@ -63,7 +63,7 @@ export function timelineOf({
     .sort((one, other) => (one.at < other.at ? 1 : one.at > other.at ? -1 : 0))
 }
 
-function beginningOf(order: Order): Happening {
+function beginningOf(order: Order): TimelineItem {
   const { orderId, sellerName, terminalId, payments, lines } = order
   const what = howItBegan(order)
   const cancelled = cancelledOf(order)
@@ -115,7 +115,7 @@ const listed = (tickets: readonly { priceMinor: number; placeLabel?: string | un
   places: [...new Set(tickets.flatMap(ticket => ticket.placeLabel ?? []))],
 })
 
-function cancelledByFiles(order: Order): Happening[] {
+function cancelledByFiles(order: Order): TimelineItem[] {
   const all = cancelledOf(order)
   return [...new Set(all.map(item => item.at))].map(at => {
     const tickets = all.filter(item => item.at === at)
@@ -132,7 +132,7 @@ function cancelledByFiles(order: Order): Happening[] {
   })
 }
 
-const changedByFiles = ({ elsewhere, sellerName }: Order): Happening[] =>
+const changedByFiles = ({ elsewhere, sellerName }: Order): TimelineItem[] =>
   (elsewhere?.changes ?? []).map((change, n) => ({
     id: `change-${n}`,
     at: change.at,
@@ -155,7 +155,7 @@ function asFirstBooked(payment: Payment): Payment {
   return first ? { ...payment, method: first.method, roundingMinor: first.roundingMinor } : payment
 }
 
-function howItBegan(order: Order): Beginning {
+function howItBegan(order: Order): OrderOrigin {
   const { status, invoice, steps = [] } = order
   if (invoice) return 'invoiced'
   const [cancelled] = cancelledOf(order)
@@ -178,7 +178,7 @@ function happeningOf(
   step: OrderStep,
   name: (username: string) => string,
   said: Record<string, unknown>,
-): Happening {
+): TimelineItem {
   const { operationId, action, at, by, terminalId } = step
   const refunds = order.refunds.filter(refund => refund.operationId === operationId)
   const detail = detailOf({ action, detail: said }, ...orderActionNames) ?? {}
@@ -204,8 +204,8 @@ function unrecorded(
   order: Order,
   known: ReadonlySet<string>,
   name: (username: string) => string,
-): Happening[] {
-  const found = new Map<string, Happening>()
+): TimelineItem[] {
+  const found = new Map<string, TimelineItem>()
   const none = { terminalId: undefined, payments: [], said: {} }
   for (const { operationId, at, by, differenceMinor, to } of order.exchanges ?? [])
     if (!known.has(operationId))

@@ -7,7 +7,7 @@ import {
 } from '#shared/paper/printer'
 import type { SystemPrinterSettings } from '#shared/paper/system-printer'
 import { systemPrinterText } from '../../../ui/text/later'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 import { addressFrom, addressProblems } from '../../settings/parts/address-fields'
 import { anyPapers, choiceOf, type PaperDraft, paperFrom, stockProblems } from './papers'
 
@@ -41,9 +41,9 @@ export interface PrinterDraft extends PaperDraft {
   opensDrawer: boolean
 }
 
-export interface FieldsProps {
+export interface PrinterFieldsProps {
   draft: PrinterDraft
-  problems: Problems
+  problems: FormProblems
   system: PrinterSystem
   set(part: Partial<PrinterDraft>): void
 }
@@ -107,7 +107,7 @@ export function printersFrom(draft: PrinterDraft): Omit<Input<'paper', 'setPrint
   }
 }
 
-export function problemsOf(draft: PrinterDraft, system: PrinterSystem): Problems {
+export function problemsOf(draft: PrinterDraft, system: PrinterSystem): FormProblems {
   const { printer, systemPrinter } = printersFrom(draft)
   const { choose } = systemPrinterText
   return {

@@ -1,6 +1,6 @@
 import { type SystemPaper, stockMm, stockPaper } from '#shared/paper/system-printer'
 import { systemPrinterText as text } from '../../../ui/text/later'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 
 /** Paper that takes tickets and receipts alike. */
 export const anyPapers = {
@@ -45,7 +45,7 @@ const typedMm = (typed: string) => (/^\d+([.,]\d)?$/.test(typed.trim()) ? Number
 export const paperFrom = ({ paper, stockWidth, stockHeight }: PaperDraft) =>
   paper === 'other' ? stock(typedMm(stockWidth), typedMm(stockHeight)) : papers[paper]
 
-export function stockProblems(draft: PaperDraft): Problems {
+export function stockProblems(draft: PaperDraft): FormProblems {
   if (draft.paper !== 'other') return {}
   const wrong = stockPaper.safeParse(paperFrom(draft)).error?.issues.map(({ path }) => path[0]) ?? []
   const side = text.side(stockMm.least, stockMm.most)

@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { Select } from '../../../ui/select'
 import { systemPrinterText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import type { FieldsProps } from './draft'
+import type { PrinterFieldsProps } from './draft'
 
 /** Asks the till for its installed printers, at once and again at each `run`. */
 export function useListedPrinters() {
@@ -16,7 +16,7 @@ export function useListedPrinters() {
 
 /** A printer that was chosen and is no longer listed stays in the choice, and says so. */
 export function PrinterSelect(
-  props: Omit<FieldsProps, 'system'> &
+  props: Omit<PrinterFieldsProps, 'system'> &
     Pick<ListedPrinters, 'printers'> & { field: 'name' | 'receiptsName' | 'queue' },
 ) {
   const { field, draft, problems, set, printers } = props

@@ -5,7 +5,7 @@ import { TextField } from '../../../ui/field'
 import { Select } from '../../../ui/select'
 import { settingsText, systemPrinterText } from '../../../ui/text/later'
 import { AddressFields } from '../../settings/parts/address-fields'
-import { type FieldsProps, rollKindOf } from './draft'
+import { type PrinterFieldsProps, rollKindOf } from './draft'
 import { PrinterSelect, useListedPrinters } from './printer-select'
 
 const text = settingsText.printer
@@ -18,7 +18,7 @@ export function RollFields({
   set,
   system,
   model,
-}: FieldsProps & { model: string | undefined }) {
+}: PrinterFieldsProps & { model: string | undefined }) {
   const kind = rollKindOf(draft)
   if (!kind) return null
   return (
@@ -46,7 +46,7 @@ export function RollFields({
   )
 }
 
-function QueueFields({ system, ...fields }: FieldsProps) {
+function QueueFields({ system, ...fields }: PrinterFieldsProps) {
   const { listed, state, busy, run } = useListedPrinters()
   return (
     <>

@@ -4,14 +4,14 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { NumberField } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
 import { systemPrinterText as text } from '../../../ui/text/later'
-import type { FieldsProps, PrinterDraft } from './draft'
+import type { PrinterFieldsProps, PrinterDraft } from './draft'
 import { paperFrom, receiptPaperOptions, ticketPaperOptions } from './papers'
 import { PrinterSelect, Problem, useListedPrinters } from './printer-select'
 
 const destinations = ['same', 'system', 'queue', 'network', 'device', 'none'] as const
 
 /** The system's printer for tickets with its paper, and where receipts go. */
-export function SystemFields({ draft, problems, set, system }: FieldsProps) {
+export function SystemFields({ draft, problems, set, system }: PrinterFieldsProps) {
   const { listed, state, busy, run } = useListedPrinters()
   const printers = listed?.printers
   if (listed && !printers)

@@ -3,12 +3,12 @@ import { countryOptions } from '../../../ui/invoice/countries'
 import { type InvoiceForm, invoiceProblems } from '../../../ui/invoice/invoice-form'
 import { Select } from '../../../ui/select'
 import { commonText, tenderText } from '../../../ui/text'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 
 const text = tenderText.invoice
 
 /** A sentence for each field that keeps the invoice from being issued. */
-export const addressProblems = (address: InvoiceForm): Problems =>
+export const addressProblems = (address: InvoiceForm): FormProblems =>
   Object.fromEntries(
     Object.entries(invoiceProblems(address)).map(([name, problem]) => {
       const label = text[name as keyof InvoiceForm]
@@ -25,7 +25,7 @@ export const addressProblems = (address: InvoiceForm): Problems =>
 export function AddressFields(props: {
   address: InvoiceForm
   onAddress(address: InvoiceForm): void
-  problems: Problems
+  problems: FormProblems
 }) {
   const { address, onAddress, problems } = props
   const field = (name: keyof InvoiceForm) => ({

@@ -7,7 +7,7 @@ import { Tag } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { Page } from '../../../ui/page'
-import { type Column, Table } from '../../../ui/table'
+import { type DataTableColumn, Table } from '../../../ui/table'
 import { count, named } from '../../../ui/text'
 import { booksText, promoterText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
@@ -16,7 +16,7 @@ import { RefreshButton, whenOf } from './parts'
 const { headings } = booksText
 const dayMs = 86_400_000
 
-const counted = (title: string, of: (event: OwnEvent) => number): Column<OwnEvent> => ({
+const counted = (title: string, of: (event: OwnEvent) => number): DataTableColumn<OwnEvent> => ({
   id: title,
   title,
   align: 'end',

@@ -1,4 +1,4 @@
-import type { EventInDetail, Sales } from '#shared/promoters/contract'
+import type { EventInDetail, PromoterSales } from '#shared/promoters/contract'
 import { Card } from '../../../ui/card'
 import { Meter } from '../../../ui/meter'
 import { Table } from '../../../ui/table'
@@ -10,9 +10,9 @@ const { headings } = booksText
 /** All sales of an event, beside those of today and yesterday. */
 export function SalesCard({ event }: EventInDetail) {
   const rows = [
-    { title: headings.sold, figure: (sales: Sales) => count(sales.tickets) },
-    { title: headings.comps, figure: (sales: Sales) => count(sales.comps) },
-    { title: headings.kept, figure: (sales: Sales) => formatMoney(sales.keptMinor, event.currency) },
+    { title: headings.sold, figure: (sales: PromoterSales) => count(sales.tickets) },
+    { title: headings.comps, figure: (sales: PromoterSales) => count(sales.comps) },
+    { title: headings.kept, figure: (sales: PromoterSales) => formatMoney(sales.keptMinor, event.currency) },
   ]
   const periods = [
     [text.soFar, event.total],

@@ -5,20 +5,20 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { dayAndYear } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
-import { type Column, Table } from '../../../ui/table'
+import { type DataTableColumn, Table } from '../../../ui/table'
 import { count, formatMoney, named } from '../../../ui/text'
 import { booksText, promoterText as text } from '../../../ui/text/later'
 import { Sums } from '../../reports/statement/sums'
 import { placesText } from './parts'
 
 const { headings, reports } = booksText
-type Row = EventInDetail['prices'][number]
+type PromoterPriceRow = EventInDetail['prices'][number]
 
 /** What an event has earned at each price, and what the venue has settled. */
 export function StatementCard({ event: { eventId, currency }, prices, settlements }: EventInDetail) {
   const timeZone = useTimeZone()
   const money = (minor: number) => formatMoney(minor, currency)
-  const amount = (id: string, title: string): Column<Row> => ({
+  const amount = (id: string, title: string): DataTableColumn<PromoterPriceRow> => ({
     id,
     title,
     align: 'end',
@@ -28,7 +28,7 @@ export function StatementCard({ event: { eventId, currency }, prices, settlement
   const settled = settlements.flatMap(({ lines }) => lines.filter(line => line.eventId === eventId))
   return (
     <Card title={text.statement} aside={`${headings.net} ${money(netMinor)}`} className="overflow-hidden">
-      <Table<Row>
+      <Table<PromoterPriceRow>
         caption={reports.settlement.question}
         rows={prices}
         rowKey={row => String(prices.indexOf(row))}

@@ -1,5 +1,5 @@
 import type { Recording } from '../../../gallery/recording'
-import type { State } from '../../../gallery/state'
+import type { GalleryState } from '../../../gallery/state'
 
 const names = [
   'Maura Cotter',
@@ -36,13 +36,13 @@ const answers: Recording['reports'] = [
   },
 ]
 
-const at = (path: string): State => ({
+const at = (path: string): GalleryState => ({
   path: `/reports/${path}`,
   change: ({ reports }) => reports.unshift(...answers),
   shows: ({ reportsText }) => reportsText.out.label,
 })
 
-export const audienceStates: Record<string, State> = {
+export const audienceStates: Record<string, GalleryState> = {
   'reports/best-customers': at('audience'),
   'reports/first-visits': at('first-visits'),
   'reports/customer-list': at('customers?consent=newsletter&leastSpentMinor=10000'),

@@ -1,8 +1,8 @@
 import { type CustomerFilter, customerFilter } from '#shared/reports/audience'
-import { type Asked, addressOf } from '../rules/asked'
+import { type ReportSelection, addressOf } from '../rules/asked'
 
 /** The address of a list. Other reports do not read its conditions, so these stay behind when the view changes. */
-export function listAddress(path: string, asked: Asked, who: CustomerFilter): string {
+export function listAddress(path: string, asked: ReportSelection, who: CustomerFilter): string {
   const conditions = Object.entries(who).filter(([, value]) => value !== undefined)
   return addressOf(path, { ...asked, ...Object.fromEntries(conditions) })
 }

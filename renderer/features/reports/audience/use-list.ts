@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import type { CustomerFilter } from '#shared/reports/audience'
 import { personPath } from '../../../ui/paths'
-import { type Asked, filterOf } from '../rules/asked'
+import { type ReportSelection, filterOf } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 import { useAsked } from '../use-asked'
 import { rowsOf, useReports } from '../use-reports'
@@ -49,7 +49,7 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
     rows: rowsOf(answer, 'customers'),
     sums: { total, once, returned, spent, saidYes },
     told: useTelling(answer?.currency),
-    onAsk: (next: Asked) => navigate(listAddress(path, next, given)),
+    onAsk: (next: ReportSelection) => navigate(listAddress(path, next, given)),
     onWho: (next: CustomerFilter) => navigate(listAddress(path, asked, next)),
     showAll: () => setShowsAll(true),
   }

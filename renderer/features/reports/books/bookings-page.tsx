@@ -2,7 +2,7 @@ import { rateText } from '#shared/reports/bookings'
 import { type JournalLine, journalOf } from '#shared/reports/journal'
 import { terminal } from '../../../transport'
 import { FailureCallout } from '../../../ui/failure-callout'
-import type { Column } from '../../../ui/table'
+import type { DataTableColumn } from '../../../ui/table'
 import { format } from '../../../ui/text'
 import { exportText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
@@ -59,7 +59,7 @@ export function BookingsPage() {
   )
 }
 
-const columnsIn = (currency: string): Column<JournalLine & { n: number; isFirst: boolean }>[] => [
+const columnsIn = (currency: string): DataTableColumn<JournalLine & { n: number; isFirst: boolean }>[] => [
   {
     id: 'journal',
     title: text.columns.journal,

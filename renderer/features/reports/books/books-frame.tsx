@@ -8,7 +8,7 @@ import { CurrencyField } from '../filter/currency-field'
 import { PeriodField } from '../filter/filter-bar'
 import { PrintButton } from '../print-button'
 import { ReportHead } from '../report-head'
-import { daysOf, type Period } from '../rules/days'
+import { daysOf, type ReportPeriod } from '../rules/days'
 import { periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
@@ -22,15 +22,15 @@ export function useBooks(names: [ReportName, ...ReportName[]]) {
   const period = asked.period ?? 'month'
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
   const { pages, answered, ...reading } = useReports([{ names, filter }])
-  const onPeriod = (next: Period) => ask({ ...asked, period: next })
+  const onPeriod = (next: ReportPeriod) => ask({ ...asked, period: next })
   /** The days of the figures on the screen, which follow `filter` once they are read. */
   const shown = answered[0]?.filter ?? filter
   return { ...reading, shown, name: names[0], page: pages?.[0], filter, period, today, onPeriod }
 }
-export type Books = ReturnType<typeof useBooks>
+export type AccountingData = ReturnType<typeof useBooks>
 
 /** The head and the filter of the accountant's pages. */
-export function BooksFrame(props: { books: Books; tools: ReactNode; children(page: ReportPage): ReactNode }) {
+export function BooksFrame(props: { books: AccountingData; tools: ReactNode; children(page: ReportPage): ReactNode }) {
   const { name, page, period, today, onPeriod, state, again, isOld, isWaiting } = props.books
   const { question, about } = booksText.reports[name]
   return (

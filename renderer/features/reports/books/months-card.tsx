@@ -5,18 +5,18 @@ import { accountsText } from '../../../ui/text/later'
 import { firstDay, plusDays } from '../rules/days'
 import { monthText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
-import type { Books } from './books-frame'
+import type { AccountingData } from './books-frame'
 import { CloseMonth } from './close-month'
 
 const text = accountsText.months
 
-export function closingIn(page: Books['page']) {
+export function closingIn(page: AccountingData['page']) {
   const [closedUntil = '', , by = ''] = rowsOf(page, 'closed-months')[0]?.map(String) ?? []
   return { closedUntil, by }
 }
 
 /** Says on paper whether the printed days are closed, and by whom. */
-export function PrintedClosing({ books: { page, shown } }: { books: Books }) {
+export function PrintedClosing({ books: { page, shown } }: { books: AccountingData }) {
   const { closedUntil, by } = closingIn(page)
   return (
     <p className="hidden print:block">
@@ -29,7 +29,7 @@ export function PrintedClosing({ books: { page, shown } }: { books: Books }) {
  * Says how far the books are closed. It offers the month in which the period ends, or else the last one that is over.
  * A month is closed only while its own figures are on the screen.
  */
-export function MonthsCard({ books: { page, shown, today, again, onPeriod } }: { books: Books }) {
+export function MonthsCard({ books: { page, shown, today, again, onPeriod } }: { books: AccountingData }) {
   const { closedUntil, by } = closingIn(page)
   const until = monthOf(shown.until) < monthOf(today) ? lastDayOf(shown.until) : lastDayOf(today, -1)
   const month = monthOf(until)

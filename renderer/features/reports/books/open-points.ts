@@ -3,7 +3,7 @@ import { takenIn } from '#shared/drawers/loose-cash'
 import type { Movement } from '#shared/drawers/movement'
 import {
   changedSettlements,
-  type Line,
+  type SettlementLine,
   lineOf,
   type Settlement,
   settlementsByEvent,
@@ -14,7 +14,7 @@ import type { ReportName } from '#shared/reports/reports'
 import { named } from '../../../ui/text'
 import { pathOf } from '../pages'
 import { addressOf } from '../rules/asked'
-import { type Days, type VenueDays, venueMoment } from '../rules/days'
+import { type Days, type BusinessDaySettings, venueMoment } from '../rules/days'
 import { dayText, moneyText } from '../rules/value-text'
 
 export const checkedReports = ['cash-without-shift', 'statement-dates', 'owed'] satisfies ReportName[]
@@ -22,7 +22,7 @@ export const checkedReports = ['cash-without-shift', 'statement-dates', 'owed'] 
 /** What is known of the days that a manager is about to close. */
 export interface OpenDays {
   days: Days
-  venue: VenueDays
+  venue: BusinessDaySettings
   /** The `checkedReports` of each currency. */
   pages: readonly Pick<ReportPage, 'currency' | 'reports'>[]
   /** The day of each shift that is still open, and of everything that waits for approval. */
@@ -41,8 +41,8 @@ export interface OpenPoint {
   sum?: string
 }
 
-type Page = OpenDays['pages'][number]
-const rowsIn = ({ reports }: Page, name: (typeof checkedReports)[number]) =>
+type OpenDayPage = OpenDays['pages'][number]
+const rowsIn = ({ reports }: OpenDayPage, name: (typeof checkedReports)[number]) =>
   reports.find(report => report.name === name)?.rows ?? []
 const dayPath = (day: string, currency?: string) =>
   addressOf(pathOf('day'), { period: { from: day, until: day }, ...(currency && { currency }) })
@@ -65,7 +65,7 @@ export function openPointsOf(open: OpenDays): OpenPoint[] {
   return points.filter(({ links }) => links.length > 0)
 }
 
-function uncounted(page: Page, { movements }: OpenDays) {
+function uncounted(page: OpenDayPage, { movements }: OpenDays) {
   const { currency } = page
   const links = rowsIn(page, 'cash-without-shift').flatMap(([on, taken]) => {
     const day = String(on)
@@ -79,16 +79,16 @@ function uncounted(page: Page, { movements }: OpenDays) {
 }
 
 /** A date without a promoter is the venue's own, and needs no settlement. */
-function unsettled(page: Page, { days, venue, settlements, events }: OpenDays) {
+function unsettled(page: OpenDayPage, { days, venue, settlements, events }: OpenDays) {
   const { currency } = page
   const lines = rowsIn(page, 'statement-dates').map(lineOf)
   const settled = settlementsByEvent(settlements, currency)
   const changed = changedSettlements(settlements, lines, currency)
-  const waits = ({ eventId, presenter, gross }: Line) => {
+  const waits = ({ eventId, presenter, gross }: SettlementLine) => {
     const own = settled.get(eventId)
     return own ? changed.has(own.number) : presenter && gross !== 0
   }
-  const isInDays = ({ starts }: Line) => {
+  const isInDays = ({ starts }: SettlementLine) => {
     const day = starts && venueMoment(Date.parse(starts), venue).day
     return day && days.from <= day && day <= days.until
   }
@@ -105,7 +105,7 @@ function unsettled(page: Page, { days, venue, settlements, events }: OpenDays) {
   }))
 }
 
-function due(page: Page) {
+function due(page: OpenDayPage) {
   const { currency } = page
   return rowsIn(page, 'owed')
     .filter(([account, minor]) => account === 'dueBack' && minor)

@@ -2,7 +2,7 @@ import { Download } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { languageFor } from '#shared/base/venue-languages'
 import type { ChartOfAccounts } from '#shared/reports/accounts'
-import { bookFiles, type Layout, layouts, reportOf } from '#shared/reports/book-files'
+import { bookFiles, type AccountingFileLayout, layouts, reportOf } from '#shared/reports/book-files'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -17,7 +17,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { firstDay } from '../rules/days'
 import { rowsOf } from '../use-reports'
 import { useUnsavedAccounts } from './accounts-form'
-import type { Books } from './books-frame'
+import type { AccountingData } from './books-frame'
 import { closingIn } from './months-card'
 import { asOneFile } from './one-file'
 
@@ -26,14 +26,14 @@ const options = layouts.map(value => ({ value, label: text.layouts[value] }))
 const lastLayout = () => layouts.find(name => name === localStorage.getItem(storageName)) ?? 'journal'
 
 interface SaveProps {
-  books: Books
+  books: AccountingData
   chart: ChartOfAccounts
 }
 
 /** Saves the period in the accountant's layout, which this till remembers. */
 export function SaveBooks(props: SaveProps) {
-  const [layout, setLayout] = useState<Layout>(lastLayout)
-  const choose = (next: Layout) => {
+  const [layout, setLayout] = useState<AccountingFileLayout>(lastLayout)
+  const choose = (next: AccountingFileLayout) => {
     localStorage.setItem(storageName, next)
     setLayout(next)
   }
@@ -46,7 +46,7 @@ export function SaveBooks(props: SaveProps) {
   )
 }
 
-function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps & { layout: Layout }) {
+function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps & { layout: AccountingFileLayout }) {
   const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
   const [fileCount, setFileCount] = useState(0)
   const isOff = page !== undefined && !isOld && rowsOf(page, 'journal').length === 0

@@ -1,6 +1,6 @@
 import type { EChartsOption } from 'echarts'
 import type { Points } from './chart-data'
-import { hiddenAxis, type Look } from './look'
+import { hiddenAxis, type ChartTheme } from './look'
 
 /** Room for amounts at the right, between things, and for a letter of a name, in pixels. */
 const valueWidth = 84
@@ -10,7 +10,7 @@ const letterWidth = 7
 const mostForNames = 0.48
 
 /** Names at the left, amounts at the right under each other, and between them the bars. */
-export function barsOption({ points, text, most }: Points, look: Look, width: number): EChartsOption {
+export function barsOption({ points, text, most }: Points, look: ChartTheme, width: number): EChartsOption {
   const longest = Math.max(...points.map(({ label }) => label.length))
   const nameWidth = Math.round(Math.min(width * mostForNames, (longest + 2) * letterWidth))
   const names = { type: 'category', inverse: true, ...hiddenAxis } as const

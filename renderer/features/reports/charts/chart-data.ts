@@ -14,7 +14,7 @@ export interface HeatCell {
   href?: string | undefined
 }
 
-interface Described {
+interface ChartDescription {
   /** Which figure it shows, where no heading of the page says so. */
   figure?: string
   /** What a screen reader says in place of the picture. */
@@ -26,7 +26,7 @@ interface Described {
 }
 
 /** Bars, columns or a line. */
-export interface Points extends Described {
+export interface Points extends ChartDescription {
   as: 'bars' | 'columns' | 'line'
   points: readonly ChartPoint[]
   /** The highest possible value, where the axis ends. */
@@ -40,7 +40,7 @@ export interface Points extends Described {
 }
 
 /** A grid of weekdays and hours. */
-export interface Heat extends Described {
+export interface Heat extends ChartDescription {
   as: 'heat'
   hours: readonly number[]
   cells: readonly HeatCell[]
@@ -81,7 +81,7 @@ export function chartOf(source: ChartSource): ChartData | undefined {
 function heatOf(
   { name, rows, told, hrefOf }: ChartSource,
   value: TableColumn,
-  texts: Pick<Described, 'text' | 'exact'>,
+  texts: Pick<ChartDescription, 'text' | 'exact'>,
 ): ChartData {
   const weekday = columnOf(name, 'weekday')
   const hour = columnOf(name, 'hour')

@@ -1,10 +1,10 @@
 import type { EChartsOption } from 'echarts'
 import { booksText } from '../../../ui/text/later'
 import type { Heat } from './chart-data'
-import { hiddenAxis, type Look } from './look'
+import { hiddenAxis, type ChartTheme } from './look'
 
 /** Weekdays as rows, hours as columns: the more was sold, the more a cell contrasts with the background. */
-export function heatOption({ cells, hours }: Heat, look: Look): EChartsOption {
+export function heatOption({ cells, hours }: Heat, look: ChartTheme): EChartsOption {
   const most = Math.max(1, ...cells.map(({ value }) => value))
   const sold = new Map(cells.map(({ weekday, hour, value }) => [`${weekday} ${hour}`, value]))
   const all = booksText.weekdays.flatMap((_, day) =>

@@ -1,6 +1,6 @@
 import { columnsOf, type ReportName, type TableColumn } from '#shared/reports/reports'
 import type { ReportRow } from '../rules/table'
-import { type Telling, valueText } from '../rules/value-text'
+import { type ValueFormatContext, valueText } from '../rules/value-text'
 
 /**
  * Names bars by the columns in which their rows differ. A performance's name always has its date. A production's has
@@ -10,7 +10,7 @@ export function labelsOf(
   name: ReportName,
   by: readonly TableColumn[],
   rows: readonly ReportRow[],
-  told: Telling,
+  told: ValueFormatContext,
 ) {
   const places = new Map(columnsOf(name).map(({ key, at }) => [key, at]))
   const of = (row: ReportRow | undefined, key: string) => row?.[places.get(key) ?? -1] ?? null

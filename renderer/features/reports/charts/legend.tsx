@@ -1,11 +1,11 @@
 /** The names of the main series and of the comparison series. */
-export interface LegendProps {
+export interface ChartLegendProps {
   now: string
   before: string
   target?: string | undefined
 }
 
-export function Legend({ now, before, target }: LegendProps) {
+export function Legend({ now, before, target }: ChartLegendProps) {
   return (
     <p className="flex min-w-0 items-center gap-1.5 text-ink-faint text-meta [print-color-adjust:exact]">
       <span aria-hidden className="size-2.5 shrink-0 rounded-[3px] bg-accent-fill" />

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 
 /** The colours and the font of charts, from the design tokens of the current theme. */
-export interface Look {
+export interface ChartTheme {
   ink: string
   inkSoft: string
   inkFaint: string
@@ -19,7 +19,7 @@ export interface Look {
   font: string
 }
 
-export function readLook(): Look {
+export function readLook(): ChartTheme {
   const style = getComputedStyle(document.documentElement)
   const color = (name: string) => style.getPropertyValue(`--color-${name}`).trim()
   return {
@@ -38,7 +38,7 @@ export function readLook(): Look {
 }
 
 /** The chart look, updated whenever the theme changes. */
-export function useLook(): Look {
+export function useLook(): ChartTheme {
   const [look, setLook] = useState(readLook)
   useEffect(() => {
     // Synchronous, because printing captures the page right after the theme changes.

@@ -2,12 +2,12 @@ import type { EChartsOption } from 'echarts'
 import { barsOption } from './bars'
 import type { ChartData } from './chart-data'
 import { heatOption } from './heat'
-import type { Look } from './look'
+import type { ChartTheme } from './look'
 import { tipOf } from './tip'
 import { uprightOption } from './upright'
 
 /** @param width the chart's width in pixels, of which the names get a share */
-export function optionOf(data: ChartData, look: Look, width: number): EChartsOption {
+export function optionOf(data: ChartData, look: ChartTheme, width: number): EChartsOption {
   return {
     // The figures refresh every few seconds, so an animated chart would never be still.
     animation: false,
@@ -22,7 +22,7 @@ export function optionOf(data: ChartData, look: Look, width: number): EChartsOpt
   }
 }
 
-function drawnOption(data: ChartData, look: Look, width: number): EChartsOption {
+function drawnOption(data: ChartData, look: ChartTheme, width: number): EChartsOption {
   if (data.as === 'heat') return heatOption(data, look)
   return data.as === 'bars' ? barsOption(data, look, width) : uprightOption(data, look)
 }

@@ -3,7 +3,7 @@ import type { ReportValue } from '#shared/reports/value'
 import type { ChartPlan } from '../pages'
 import { marked } from '../rules/choices'
 import { columnOf, inUsualOrder, type ReportRow, sortRows } from '../rules/table'
-import { type Telling, valueText } from '../rules/value-text'
+import { type ValueFormatContext, valueText } from '../rules/value-text'
 import { everyDay, everyDayToGo } from './gaps'
 import { labelsOf } from './labels'
 
@@ -90,7 +90,7 @@ export interface ChartSource {
   markOf?(row: ReportRow): string | undefined
   /** The last day shown. */
   until: string
-  told: Telling
+  told: ValueFormatContext
   /** Where a row leads, as an address. */
   hrefOf?: ((row: ReportRow) => string | undefined) | undefined
 }

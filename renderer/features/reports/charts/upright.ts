@@ -1,12 +1,12 @@
 import type { EChartsOption } from 'echarts'
 import type { Points } from './chart-data'
-import type { Look } from './look'
+import type { ChartTheme } from './look'
 import type { ChartPoint } from './points'
 
 const labelsAroundAnchor = 6
 
 /** Column and line charts: the categories run from left to right. */
-export function uprightOption({ as, points, text, most, anchor }: Points, look: Look): EChartsOption {
+export function uprightOption({ as, points, text, most, anchor }: Points, look: ChartTheme): EChartsOption {
   const now = points.map(({ value }) => value)
   const step = Math.ceil(points.length / labelsAroundAnchor)
   // Without any figure the axis would count in fractions, which all read as zero.
@@ -48,9 +48,9 @@ export function uprightOption({ as, points, text, most, anchor }: Points, look: 
   }
 }
 
-type Values = readonly (number | null)[]
+type ChartValues = readonly (number | null)[]
 
-const columns = (data: Values, look: Look) => ({
+const columns = (data: ChartValues, look: ChartTheme) => ({
   type: 'bar' as const,
   data: [...data],
   barMaxWidth: 32,
@@ -58,7 +58,7 @@ const columns = (data: Values, look: Look) => ({
 })
 
 /** The comparison is dashed and the target dotted, so that they can be recognised without colour. */
-function lines(points: readonly ChartPoint[], now: Values, look: Look) {
+function lines(points: readonly ChartPoint[], now: ChartValues, look: ChartTheme) {
   const line = {
     type: 'line',
     symbolSize: 7,

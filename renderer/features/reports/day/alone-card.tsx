@@ -10,7 +10,7 @@ import { useAction } from '../../../ui/use-action'
 import { valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-venue'
-import type { Day } from './figures'
+import type { ReconciliationDay } from './figures'
 
 /** The refunds and the cash that cashiers gave out without a supervisor. A manager approves each. */
 export function AloneCard({
@@ -18,7 +18,7 @@ export function AloneCard({
   people,
   onApproved,
 }: {
-  day: Day
+  day: ReconciliationDay
   people: Record<string, string>
   onApproved(): void
 }) {

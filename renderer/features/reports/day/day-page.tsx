@@ -16,7 +16,7 @@ import { OnDayWithSales } from '../on-day-with-sales'
 import { pathOf } from '../pages'
 import { ReportHead } from '../report-head'
 import { addressOf } from '../rules/asked'
-import { daysOf, type Period, plusDays } from '../rules/days'
+import { daysOf, type ReportPeriod, plusDays } from '../rules/days'
 import { Signatures } from '../signatures'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
@@ -49,7 +49,7 @@ export function DayPage() {
   )
 }
 
-function ChosenDay({ opening }: { opening: Period }) {
+function ChosenDay({ opening }: { opening: ReportPeriod }) {
   const [asked, ask] = useAsked()
   const drawers = useDrawers()
   const { day: today } = useVenueMoment()

@@ -5,11 +5,11 @@ import { amountOf } from '#shared/drawers/figures'
 import type { Movement } from '#shared/drawers/movement'
 import { type Closing, differenceMinor } from '#shared/drawers/report'
 import { type Shift, safe } from '#shared/drawers/shift'
-import { sinceClosing, type Taken } from '#shared/drawers/since-closing'
+import { sinceClosing, type TillTakings } from '#shared/drawers/since-closing'
 import { sum } from '#shared/orders/worth'
 
 /** Everything that the page knows of one business day. `taken` is in `currency`. */
-export interface Day {
+export interface ReconciliationDay {
   day: string
   isOver: boolean
   currency: string
@@ -24,7 +24,7 @@ export interface Day {
   /** The trays' shifts of this day and of earlier ones that nobody has closed. */
   unclosed: readonly Shift[]
   movements: readonly Movement[]
-  taken: readonly Taken[]
+  taken: readonly TillTakings[]
   /** What cashiers did without a supervisor. */
   alone?: readonly DoneAlone[] | undefined
   /** What customers were still to get back at its end. */
@@ -38,10 +38,10 @@ export interface Day {
 }
 
 /** A row of 0 counts too: as much was paid out as was taken. */
-export const withoutShift = ({ taken }: Day): Taken[] => taken.filter(({ shift }) => shift === undefined)
+export const withoutShift = ({ taken }: ReconciliationDay): TillTakings[] => taken.filter(({ shift }) => shift === undefined)
 
 /** Cash whose shift is neither open nor closed: a restore has lost it. */
-export function strayCashOf({ taken, closings, unclosed, currency }: Day): LeftOpen['strayCash'] {
+export function strayCashOf({ taken, closings, unclosed, currency }: ReconciliationDay): LeftOpen['strayCash'] {
   const known = new Set([...unclosed, ...closings.map(({ shift }) => shift)].map(({ number }) => number))
   const cash = taken.filter(({ method }) => method === 'cash')
   return [...new Set(cash.flatMap(({ shift }) => shift ?? []))]
@@ -51,14 +51,14 @@ export function strayCashOf({ taken, closings, unclosed, currency }: Day): LeftO
 }
 
 /** The difference that a count of the safe found on this day, less the day's corrections of it. */
-export function safeDifferenceOf({ safe: { differenceMinor }, movements }: Day) {
+export function safeDifferenceOf({ safe: { differenceMinor }, movements }: ReconciliationDay) {
   const corrections = differenceMinor === 0 ? [] : movements.filter(movement => movement.corrects?.drawer === safe)
   const correctedMinor = sum(corrections.map(correction => endsOf(correction).safeMinor ?? 0))
   return { correctedMinor, leftMinor: differenceMinor + correctedMinor }
 }
 
 /** The currencies in which a count found more or less than was expected, less what has been corrected since. */
-export const differencesOf = (closing: Closing, day: Day) =>
+export const differencesOf = (closing: Closing, day: ReconciliationDay) =>
   closing.report.sections
     .map(section => ({
       currency: section.currency,
@@ -92,7 +92,7 @@ export function cardsByTill({
   cardPayments = [],
   tillNames,
   currency,
-}: Day): Cards[] {
+}: ReconciliationDay): Cards[] {
   const tills = new Map<string, Cards>()
   const cardsAt = (terminalId: string): Cards =>
     tills.get(terminalId) ?? { terminalId, till: tillNames?.[terminalId] ?? terminalId, amountMinor: 0 }
@@ -124,7 +124,7 @@ export function cardsByTill({
 }
 
 /** What each tray's last shift of the day left in it, by the tray's number. A tray that is in use again has no float. */
-export function floatsLeft({ closings, unclosed, currency }: Day): [drawer: number, minor: number][] {
+export function floatsLeft({ closings, unclosed, currency }: ReconciliationDay): [drawer: number, minor: number][] {
   const trays = inOrderOfClosing(closings).filter(
     ({ shift }) => shift.drawer !== safe && unclosed.every(({ drawer }) => drawer !== shift.drawer),
   )
@@ -135,7 +135,7 @@ export function floatsLeft({ closings, unclosed, currency }: Day): [drawer: numb
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
 
 /** The money that the day brought, what gift cards paid beside it, and the cash differences of its closed trays and of the safe. */
-export function totalsOf(day: Day) {
+export function totalsOf(day: ReconciliationDay) {
   const { taken, closings, currency } = day
   const by = (method: string) => amountOf(taken.filter(entry => entry.method === method))
   const differences = closings

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Closing } from '#shared/drawers/report'
 import type { Shift } from '#shared/drawers/shift'
-import { type Day, floatsLeft, strayCashOf, totalsOf } from './figures'
+import { type ReconciliationDay, floatsLeft, strayCashOf, totalsOf } from './figures'
 import { findingsOf } from './findings'
 
 const approved = { at: '2026-11-21T09:00:00Z', by: 'ana' }
@@ -33,7 +33,7 @@ const taken = (method: string, amountMinor: number, overrides: object = {}) => (
   ...overrides,
 })
 const [inCash, byCard] = [taken('cash', 40_00), taken('card', 25_00)]
-const day = (overrides: Partial<Day>): Day => ({
+const day = (overrides: Partial<ReconciliationDay>): ReconciliationDay => ({
   day: '2026-11-20',
   isOver: true,
   currency: 'EUR',
@@ -44,7 +44,7 @@ const day = (overrides: Partial<Day>): Day => ({
   taken: [inCash, byCard],
   ...overrides,
 })
-const found = (overrides: Partial<Day>) => findingsOf(day(overrides))
+const found = (overrides: Partial<ReconciliationDay>) => findingsOf(day(overrides))
 
 it('calls a day right once its shifts add up and are approved', () => {
   expect(found({ closings: [closing()] })).toEqual([{ is: 'unapproved', of: 1 }])
@@ -251,7 +251,7 @@ it('finds cash whose shift is neither open nor closed', () => {
 it('does not call cash uncounted that a drawer has taken in', () => {
   const movements = [
     { takenAt: 'T01', currency: 'EUR', amountMinor: 9_00, to: shift() },
-  ] as unknown as Day['movements']
+  ] as unknown as ReconciliationDay['movements']
   const withLoose = (minor: number) =>
     found({ movements, taken: [inCash, byCard, taken('cash', minor, { shift: undefined })] })
   expect(withLoose(9_00)).toEqual([{ is: 'right' }])

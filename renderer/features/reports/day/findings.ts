@@ -5,7 +5,7 @@ import { safe } from '#shared/drawers/shift'
 import { sinceClosing } from '#shared/drawers/since-closing'
 import {
   cardsByTill,
-  type Day,
+  type ReconciliationDay,
   differencesOf,
   machineDifferenceOf,
   safeDifferenceOf,
@@ -43,7 +43,7 @@ export const tones = {
 } as const
 
 /** `of` is the number of a drawer, the number of a Z report, a count of shifts, a till's name, or an order's number. */
-export interface Finding {
+export interface ReconciliationFinding {
   is: keyof typeof tones
   of?: number | string
   minor?: number
@@ -52,11 +52,11 @@ export interface Finding {
   day?: string
 }
 
-const explanations: Finding['is'][] = ['recovered', 'rebooked', 'corrected', 'safeCorrected']
+const explanations: ReconciliationFinding['is'][] = ['recovered', 'rebooked', 'corrected', 'safeCorrected']
 const urgency = Object.keys(tones)
 
 /** Whether a day was right. The first finding is the answer, unless a restore has left something open. */
-export function findingsOf(day: Day): Finding[] {
+export function findingsOf(day: ReconciliationDay): ReconciliationFinding[] {
   const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
   const { correctedMinor, leftMinor } = safeDifferenceOf(day)
   if (leftMinor !== 0) found.push({ is: 'safe', minor: leftMinor })
@@ -77,19 +77,19 @@ export function findingsOf(day: Day): Finding[] {
   return found.sort((one, other) => urgency.indexOf(one.is) - urgency.indexOf(other.is))
 }
 
-function ofOpenShifts({ unclosed, day, isOver }: Day): Finding[] {
+function ofOpenShifts({ unclosed, day, isOver }: ReconciliationDay): ReconciliationFinding[] {
   const reopened = unclosed.filter(shift => shift.restoredWithout)
   const others = unclosed.filter(shift => !shift.restoredWithout)
   const late = others.filter(shift => isOver || shift.day < day)
   const going = others.length - late.length
   return [
-    ...reopened.map((shift): Finding => ({ is: 'reopened', of: shift.drawer, day: shift.day })),
-    ...late.map((shift): Finding => ({ is: 'unclosed', of: shift.drawer, day: shift.day })),
+    ...reopened.map((shift): ReconciliationFinding => ({ is: 'reopened', of: shift.drawer, day: shift.day })),
+    ...late.map((shift): ReconciliationFinding => ({ is: 'unclosed', of: shift.drawer, day: shift.day })),
     ...(going > 0 ? [{ is: 'going', of: going + reopened.length } as const] : []),
   ]
 }
 
-function ofClosings(day: Day): Finding[] {
+function ofClosings(day: ReconciliationDay): ReconciliationFinding[] {
   const found = day.closings.flatMap(closing => {
     // The safe has findings of its own.
     if (closing.shift.drawer === safe) return []
@@ -104,7 +104,7 @@ function ofClosings(day: Day): Finding[] {
     const isRaised = Math.abs(leftMinor) > Math.min(Math.abs(seenMinor), Math.abs(seenMinor - rebookedMinor))
     const { restoredWithout } = closing.shift
     const ifOpen = restoredWithout && recoveredMinor === 0 ? 'restoredDifference' : 'difference'
-    const own = differencesOf(closing, day).map((difference): Finding => {
+    const own = differencesOf(closing, day).map((difference): ReconciliationFinding => {
       const ifApproved = isRaised && difference.currency === day.currency ? 'raised' : 'accepted'
       return { is: approved ? ifApproved : ifOpen, of, ...difference }
     })
@@ -122,7 +122,7 @@ function ofClosings(day: Day): Finding[] {
 }
 
 /** A machine's total is final only when the day's shifts are closed. */
-const ofMachines = (day: Day): Finding[] =>
+const ofMachines = (day: ReconciliationDay): ReconciliationFinding[] =>
   cardsByTill(day).flatMap(cards => {
     const minor = machineDifferenceOf(cards)
     return !minor || day.unclosed.some(shift => shift.day === day.day)
@@ -130,7 +130,7 @@ const ofMachines = (day: Day): Finding[] =>
       : [{ is: 'machine', of: cards.till, minor }]
   })
 
-function ofLooseCash(day: Day): Finding[] {
+function ofLooseCash(day: ReconciliationDay): ReconciliationFinding[] {
   const cash = withoutShift(day).filter(({ method }) => method === 'cash')
   const counted = takenIn(day.movements).filter(({ currency }) => currency === day.currency)
   const minor = amountOf(cash) - amountOf(counted)

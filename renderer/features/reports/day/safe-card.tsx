@@ -16,13 +16,13 @@ import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'
-import { type Day, floatsLeft } from './figures'
+import { type ReconciliationDay, floatsLeft } from './figures'
 import { useUsualDay } from './use-usual-day'
 
 const text = dayPageText.safe
 
 interface SafeProps {
-  day: Day
+  day: ReconciliationDay
   rules: DrawerRules
   onMoved(): void
 }

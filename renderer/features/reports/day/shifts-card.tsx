@@ -11,24 +11,24 @@ import { Button } from '../../../ui/button'
 import { Tag } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { closedShiftPath, drawerPath } from '../../../ui/paths'
-import type { Column } from '../../../ui/table'
+import type { DataTableColumn } from '../../../ui/table'
 import { dayPageText, drawerPaperText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { type Day, withoutShift } from './figures'
+import { type ReconciliationDay, withoutShift } from './figures'
 import { recountsOf } from './recounts'
 
 const text = dayPageText.shifts
 
-interface Row {
+interface ShiftRow {
   shift: Shift
   closing?: Closing
 }
 
 /** A shift, what came back after its closing, the money without one, or the total. */
-interface Line {
+interface ShiftTableLine {
   key: string
   name: ReactNode
   takenMinor: number | undefined
@@ -38,7 +38,7 @@ interface Line {
 }
 
 /** Counted cash has no total, since one float is counted in shift after shift. */
-function totalOf(lines: readonly Line[]): Line {
+function totalOf(lines: readonly ShiftTableLine[]): ShiftTableLine {
   const differences = lines.flatMap(line => line.offMinor ?? [])
   return {
     key: 'total',
@@ -49,7 +49,7 @@ function totalOf(lines: readonly Line[]): Line {
 }
 
 /** The day's shifts with their counts. Alt+A approves the first that waits. */
-export function ShiftsCard(props: { day: Day; people: Record<string, string>; onApproved(): void }) {
+export function ShiftsCard(props: { day: ReconciliationDay; people: Record<string, string>; onApproved(): void }) {
   const { day, people, onApproved } = props
   const { currency, closings, unclosed, taken } = day
   const [ids] = useState(createTryIds)
@@ -61,7 +61,7 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
   usePageKeys({ 'Alt+A': next && (() => approve(next)) })
 
   const nameOf = (username: string) => people[username] ?? username
-  const status = ({ shift, closing }: Row) => {
+  const status = ({ shift, closing }: ShiftRow) => {
     if (!closing) return <Tag tone="warn">{text.states[shift.state]}</Tag>
     if (closing.approved) return <Tag tone="ok">{text.approvedBy(nameOf(closing.approved.by))}</Tag>
     const keys = closing === next ? 'Alt+A' : undefined
@@ -74,11 +74,11 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
       </>
     )
   }
-  const takenMinor = ({ shift, closing }: Row) => {
+  const takenMinor = ({ shift, closing }: ShiftRow) => {
     if (closing) return amountOf(sectionOf(closing, currency)?.money ?? [])
     return shift.day === day.day ? amountOf(taken.filter(entry => entry.shift === shift.number)) : undefined
   }
-  const lineOf = (row: Row): Line => {
+  const lineOf = (row: ShiftRow): ShiftTableLine => {
     const { shift, closing } = row
     return {
       key: String(shift.number),
@@ -89,13 +89,13 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
       status: status(row),
     }
   }
-  const recoveredAfter = (closing: Closing): Line[] => {
+  const recoveredAfter = (closing: Closing): ShiftTableLine[] => {
     const { recoveredMinor: takenMinor } = sinceClosing(closing, day)
     return takenMinor === 0
       ? []
       : [{ key: `after ${closing.z}`, name: text.recovered(closing.z), takenMinor }]
   }
-  const columns: Column<Line>[] = [
+  const columns: DataTableColumn<ShiftTableLine>[] = [
     { id: 'shift', title: text.shift, cell: line => line.name },
     moneyColumn(text.taken, currency, line => line.takenMinor),
     moneyColumn(text.counted, currency, line => line.countedMinor),
@@ -112,7 +112,7 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
   const rows = lines.length > 1 ? [...lines, totalOf(lines)] : lines
   return (
     <>
-      <TableCard<Line>
+      <TableCard<ShiftTableLine>
         title={text.title}
         {...{ columns, rows }}
         rowKey={({ key }) => key}
@@ -123,7 +123,7 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
   )
 }
 
-function Named({ shift, closing, cashier }: Row & { cashier: string }) {
+function Named({ shift, closing, cashier }: ShiftRow & { cashier: string }) {
   return (
     <>
       <Link
@@ -140,7 +140,7 @@ function Named({ shift, closing, cashier }: Row & { cashier: string }) {
 }
 
 /** What a supervisor looks for in a shift: counts that were done again, spot checks, voids, and openings without a sale. */
-function noticed({ shift: { counts, spotCounts = [], currency }, closing }: Row): string[] {
+function noticed({ shift: { counts, spotCounts = [], currency }, closing }: ShiftRow): string[] {
   const money = (minor = 0) => moneyText(minor, currency)
   const { voids } = (closing && sectionOf(closing, currency)) ?? {}
   const openings = closing?.report.openings ?? 0

@@ -1,6 +1,6 @@
 import { isReversible, type Movement } from '#shared/drawers/movement'
 import { markOf, safe } from '#shared/drawers/shift'
-import type { Taken } from '#shared/drawers/since-closing'
+import type { TillTakings } from '#shared/drawers/since-closing'
 import { valueInWords } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
 import { ConfirmPrompt } from '../../../ui/confirm-prompt'
@@ -15,7 +15,7 @@ import { ReverseButton } from '../../drawers/reverse-button'
 import { moneyText, valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-venue'
-import { type Cards, cardsByTill, type Day, endsOf, machineDifferenceOf, withoutShift } from './figures'
+import { type Cards, cardsByTill, type ReconciliationDay, endsOf, machineDifferenceOf, withoutShift } from './figures'
 
 const { headings } = booksText
 const till = {
@@ -26,7 +26,7 @@ const till = {
 }
 
 /** Each till's card payments beside the total of its machine. */
-export function CardsCard({ day }: { day: Day }) {
+export function CardsCard({ day }: { day: ReconciliationDay }) {
   const { currency } = day
   return (
     <TableCard<Cards>
@@ -49,7 +49,7 @@ function TillWithTerminal({
   till: name,
   terminalId,
   laterMinor = 0,
-}: Cards & { day: Day }) {
+}: Cards & { day: ReconciliationDay }) {
   return (
     <>
       {name}
@@ -68,9 +68,9 @@ function TillWithTerminal({
 }
 
 /** The money that is in no Z report. */
-export function WithoutShiftCard({ day }: { day: Day }) {
+export function WithoutShiftCard({ day }: { day: ReconciliationDay }) {
   return (
-    <TableCard<Taken>
+    <TableCard<TillTakings>
       title={text.withoutShift.title}
       columns={[
         till,
@@ -95,7 +95,7 @@ export function MovementsCard({
   people,
   onReversed,
 }: {
-  day: Day
+  day: ReconciliationDay
   people: Record<string, string>
   onReversed(): void
 }) {

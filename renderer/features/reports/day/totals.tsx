@@ -1,11 +1,11 @@
 import { dayPageText } from '../../../ui/text/later'
 import { Tiles } from '../../../ui/tiles'
 import { moneyText } from '../rules/value-text'
-import { type Day, totalsOf } from './figures'
+import { type ReconciliationDay, totalsOf } from './figures'
 
 const text = dayPageText.totals
 
-export function Totals({ day }: { day: Day }) {
+export function Totals({ day }: { day: ReconciliationDay }) {
   const { allMinor, cashMinor, cardMinor, giftMinor, agencyMinor, differenceMinor } = totalsOf(day)
   const tile = (name: string, minor: number) => ({ name, value: moneyText(minor, day.currency) })
   return (

@@ -10,7 +10,7 @@ import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 import { plusDays } from '../rules/days'
 import { rowsOf, useReports } from '../use-reports'
-import { type Day, strayCashOf } from './figures'
+import { type ReconciliationDay, strayCashOf } from './figures'
 
 /**
  * Reads a day from the drawers and from the reports, and again whenever either changes.
@@ -37,7 +37,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     if (lacksMovement && copyHasIt && state.status === 'idle') again()
   }, [lacksMovement, copyHasIt, state.status, again])
   const paying = useBaskets(state => state.paying)
-  const fitting = useMemo((): Day | undefined => {
+  const fitting = useMemo((): ReconciliationDay | undefined => {
     if (!page || !closed.answer || lacksMovement) return
     const closings = [
       ...closed.answer.closings.filter(({ shift }) => shift.day === day && shift.drawer !== safe),

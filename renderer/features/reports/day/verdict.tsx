@@ -5,11 +5,11 @@ import { LeftOpenList } from '../../../ui/left-open-list'
 import { drawerPath } from '../../../ui/paths'
 import { leftOpenText, dayPageText as text } from '../../../ui/text/later'
 import { dayText, moneyText } from '../rules/value-text'
-import type { Day } from './figures'
-import { type Finding, findingsOf, tones } from './findings'
+import type { ReconciliationDay } from './figures'
+import { type ReconciliationFinding, findingsOf, tones } from './findings'
 
 /** What a restore has left open comes first, since every figure of the day depends on it. */
-export function Verdict({ day }: { day: Day }) {
+export function Verdict({ day }: { day: ReconciliationDay }) {
   const status = statusOf(day.leftOpen)
   return (
     <>
@@ -24,10 +24,10 @@ export function Verdict({ day }: { day: Day }) {
 }
 
 /** One sentence says whether the day was right, and the next what to do. Further findings stand below. */
-function Findings({ day, isComplete }: { day: Day; isComplete: boolean }) {
+function Findings({ day, isComplete }: { day: ReconciliationDay; isComplete: boolean }) {
   const [first, ...others] = findingsOf(day)
   if (!first) return null
-  const said = ({ is, of = '', minor = 0, currency = day.currency, day: ofShift = day.day }: Finding) =>
+  const said = ({ is, of = '', minor = 0, currency = day.currency, day: ofShift = day.day }: ReconciliationFinding) =>
     text.findings[is].says({
       of: String(of),
       sum: moneyText(Math.abs(minor), currency),

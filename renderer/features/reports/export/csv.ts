@@ -1,12 +1,12 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { localAt } from '#shared/base/local-time'
-import { exportedDay, type ToldReport, withCancelled } from '#shared/reports/report-sheet'
+import { exportedDay, type ExportableReport, withCancelled } from '#shared/reports/report-sheet'
 import { columnsOf, type ReportName, type TableColumn, totalRow, valueInWords } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { ReportRow } from '../rules/table'
 
 /** A table as CSV: column names, rows and sums, with amounts without a currency sign. */
-export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Context): string {
+export function csvOf(name: ReportName, rows: readonly ReportRow[], told: CsvContext): string {
   const text = told.books.exportText.tables
   const { columns, rows: values } = withCancelled(columnsOf(name), { ...told, name, rows })
   const head = columns.map(
@@ -19,9 +19,9 @@ export function csvOf(name: ReportName, rows: readonly ReportRow[], told: Contex
   return csvFile([head, ...lines], told.books.format)
 }
 
-type Context = Pick<ToldReport, 'currency' | 'timeZone' | 'books' | 'isCancelled'>
+type CsvContext = Pick<ExportableReport, 'currency' | 'timeZone' | 'books' | 'isCancelled'>
 
-function field(value: ReportValue, { kind }: TableColumn, { currency, timeZone, books }: Context): string {
+function field(value: ReportValue, { kind }: TableColumn, { currency, timeZone, books }: CsvContext): string {
   if (value === null) return ''
   switch (kind) {
     case 'money':

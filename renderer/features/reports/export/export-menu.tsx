@@ -26,14 +26,14 @@ import { catalogueOf, language } from '../../../ui/text/language'
 import { booksText, exportText, reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { type ChartData, cutOf } from '../charts/chart-data'
-import type { LegendProps } from '../charts/legend'
+import type { ChartLegendProps } from '../charts/legend'
 import { useChoices } from '../filter/use-choices'
-import type { Asked } from '../rules/asked'
+import type { ReportSelection } from '../rules/asked'
 import { marksIn } from '../rules/choices'
 import type { Days } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
 import type { ReportRow } from '../rules/table'
-import type { Telling } from '../rules/value-text'
+import type { ValueFormatContext } from '../rules/value-text'
 import { useSorted } from '../table/use-sorted'
 import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
@@ -56,8 +56,8 @@ export interface ExportMenuProps {
   event?: string | undefined
   chart: ChartData | undefined
   /** Of a chart that compares two performances. */
-  legend?: LegendProps | undefined
-  told: Telling
+  legend?: ChartLegendProps | undefined
+  told: ValueFormatContext
 }
 
 const text = reportsText.out
@@ -162,7 +162,7 @@ function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; 
 /** The report's filter in another language than the screen's. */
 function subjectIn(
   books: ExportWords,
-  asked: Asked,
+  asked: ReportSelection,
   days: Days | undefined,
   event: string | undefined,
 ): string {

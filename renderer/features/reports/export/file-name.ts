@@ -6,7 +6,7 @@ import { type Days, firstDay } from '../rules/days'
 
 const text = exportText.tables
 
-interface Told {
+interface ReportFileDetails {
   name: ReportName
   /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
@@ -20,7 +20,7 @@ interface Told {
  * A file name with the report's question and days:
  * `report-who-sells-how-much_2026-11-14_2026-11-20.csv`.
  */
-export function fileNameOf({ name, event, days, readOn }: Told, ending: FileEnding): FileName {
+export function fileNameOf({ name, event, days, readOn }: ReportFileDetails, ending: FileEnding): FileName {
   const question = text.reports[name].question
     .toLowerCase()
     .replace(/\P{L}+/gu, '-')

@@ -1,7 +1,7 @@
 import type { ChartData } from '../charts/chart-data'
 import { init } from '../charts/echarts'
-import type { LegendProps } from '../charts/legend'
-import { type Look, readLook } from '../charts/look'
+import type { ChartLegendProps } from '../charts/legend'
+import { type ChartTheme, readLook } from '../charts/look'
 import { optionOf } from '../charts/options'
 
 /** In pixels; drawn at double resolution, for slides and paper. */
@@ -14,7 +14,7 @@ export function pictureOf(
   data: ChartData,
   title: string,
   subtitle: string,
-  legend?: LegendProps,
+  legend?: ChartLegendProps,
 ): Promise<Blob> {
   const look = readLook()
   const canvas = document.createElement('canvas')
@@ -53,7 +53,7 @@ export function pictureOf(
 }
 
 /** A line under the subtitle, with a square of each series' colour. */
-function drawLegend(canvas: HTMLCanvasElement, legend: LegendProps, look: Look): void {
+function drawLegend(canvas: HTMLCanvasElement, legend: ChartLegendProps, look: ChartTheme): void {
   const pen = canvas.getContext('2d')
   if (!pen) return
   const scale = canvas.width / size.width

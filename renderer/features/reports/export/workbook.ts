@@ -1,7 +1,7 @@
-import { sheetOf, type ToldReport } from '#shared/reports/report-sheet'
+import { sheetOf, type ExportableReport } from '#shared/reports/report-sheet'
 
 /** A report's table as an XLSX file. The writer library is loaded on demand. */
-export async function workbookOf(report: ToldReport): Promise<Blob> {
+export async function workbookOf(report: ExportableReport): Promise<Blob> {
   const { default: writeWorkbook } = await import('write-excel-file/universal')
   return writeWorkbook([sheetOf(report)]).toBlob()
 }

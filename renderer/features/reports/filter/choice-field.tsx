@@ -11,7 +11,7 @@ import { reportsText } from '../../../ui/text/later'
 const mostListed = 60
 const text = reportsText.filter
 
-interface Choice {
+interface FilterOption {
   id: string
   /** In the field, once it is chosen. */
   label: string
@@ -24,7 +24,7 @@ interface ChoiceFieldProps {
   label: string
   /** The text shown while nothing is chosen. */
   none: string
-  choices: readonly Choice[]
+  choices: readonly FilterOption[]
   id: string | undefined
   onId(id: string | undefined): void
   isShort?: boolean
@@ -84,7 +84,7 @@ export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceF
           >
             <Combobox.Empty className="px-2 py-1.5 text-ink-soft empty:hidden">{text.noMatch}</Combobox.Empty>
             <Combobox.List>
-              {(choice: Choice) => (
+              {(choice: FilterOption) => (
                 <Combobox.Item
                   key={choice.id}
                   value={choice}

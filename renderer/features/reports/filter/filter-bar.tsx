@@ -2,9 +2,9 @@ import { type ReactNode, useRef } from 'react'
 import { Select } from '../../../ui/select'
 import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
-import type { Asked } from '../rules/asked'
+import type { ReportSelection } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
-import { type Days, daysOf, type NamedPeriod, namedPeriods, type Period, pastPeriods } from '../rules/days'
+import { type Days, daysOf, type NamedPeriod, namedPeriods, type ReportPeriod, pastPeriods } from '../rules/days'
 import { daysText } from '../rules/period-text'
 import { monthsText } from '../rules/value-text'
 import { CurrencyField } from './currency-field'
@@ -12,12 +12,12 @@ import { DayField } from './day-field'
 import { EventField } from './event-field'
 import { Narrowed } from './narrowed'
 import { ProductionField } from './production-field'
-import type { Choices } from './use-choices'
+import type { ReportFilterChoices } from './use-choices'
 
 export interface FilterBarProps {
-  choices: Choices
-  asked: Asked
-  onAsk(asked: Asked): void
+  choices: ReportFilterChoices
+  asked: ReportSelection
+  onAsk(asked: ReportSelection): void
   /** The default period; `none` if the report does not depend on one. */
   usual: NamedPeriod | 'none'
   today: string
@@ -106,11 +106,11 @@ const own = 'own'
 const keyOf = ({ from, until }: Days) => `${from}/${until}`
 
 /** A named period, a month, quarter or year that is over, or two days. */
-export function PeriodField(props: { period: Period; today: string; onPeriod(period: Period): void }) {
+export function PeriodField(props: { period: ReportPeriod; today: string; onPeriod(period: ReportPeriod): void }) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
   const listed = new Map(pastPeriods(today).map(days => [keyOf(days), days]))
-  function periodOf(value: string): Period {
+  function periodOf(value: string): ReportPeriod {
     // Custom dates start as the days shown, or as today if the period was "everything".
     if (value === own) return daysOf(period === 'everything' ? 'today' : period, today)
     return namedPeriods.find(name => name === value) ?? listed.get(value) ?? period

@@ -1,12 +1,12 @@
 import { X } from 'lucide-react'
 import { reportsText } from '../../../ui/text/later'
-import type { Asked } from '../rules/asked'
+import type { ReportSelection } from '../rules/asked'
 import { narrowedTo } from '../rules/narrowed'
 
 const text = reportsText.filter.narrowed
 
 /** Shows the filters that a click on another report's row has set, and lets the user clear them. */
-export function Narrowed({ asked, onAsk }: { asked: Asked; onAsk(asked: Asked): void }) {
+export function Narrowed({ asked, onAsk }: { asked: ReportSelection; onAsk(asked: ReportSelection): void }) {
   const { seller: _seller, terminalId: _till, method: _method, priceKey: _price, ...others } = asked
   const { weekday: _weekday, hour: _hour, extra: _extra, ...ofRun } = others
   const { zone: _zone, priceName: _name, playsOn: _day, seat: _seat, ...wider } = ofRun

@@ -1,11 +1,11 @@
 import { reportsText } from '../../../ui/text/later'
-import { type Asked, rowKinds } from '../rules/asked'
+import { type ReportSelection, rowKinds } from '../rules/asked'
 import { useAsked } from '../use-asked'
 
 const text = reportsText.filter.rows
 
 /** Switches between a row for each production and a row for each date. */
-export function RowsField({ rows }: { rows: Asked['rows'] }) {
+export function RowsField({ rows }: { rows: ReportSelection['rows'] }) {
   const [asked, ask] = useAsked()
   return (
     <fieldset

@@ -3,13 +3,13 @@ import { Select } from '../../../ui/select'
 import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
-import type { Asked } from '../rules/asked'
+import type { ReportSelection } from '../rules/asked'
 
 const text = reportsText.filter
 const all = ''
 
 /** Chooses one of the ticket types that coming events sell, by its name. */
-export function TicketField({ asked, onAsk }: { asked: Asked; onAsk(asked: Asked): void }) {
+export function TicketField({ asked, onAsk }: { asked: ReportSelection; onAsk(asked: ReportSelection): void }) {
   const { ticket = all, ...anyTicket } = asked
   const { answer } = useRead(() => terminal.events.lists())
   const inUse = answer?.ticketTypes.filter(({ events }) => events > 0).map(({ name }) => name) ?? []

@@ -4,17 +4,17 @@ import { inOrder, useEvents } from '../../../stores/events'
 import { useReportingCopy } from '../../../stores/reporting-copy'
 import { terminal } from '../../../transport'
 import { useLatest } from '../../../ui/use-latest'
-import { type Programme, programmeOf } from '../rules/choices'
+import { type ProgrammeChoices, programmeOf } from '../rules/choices'
 import { daysOf } from '../rules/days'
 import { rowsOf } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 
-export interface Choices extends Programme {
+export interface ReportFilterChoices extends ProgrammeChoices {
   types: readonly string[]
   currencies: readonly string[]
 }
 
-const Shared = createContext<Choices>({ events: [], productions: [], types: [], currencies: [] })
+const Shared = createContext<ReportFilterChoices>({ events: [], productions: [], types: [], currencies: [] })
 
 /** What there is to choose from: the productions with their dates, their types, and the currencies. */
 export const useChoices = () => useContext(Shared)

@@ -6,10 +6,10 @@ import { classes } from '../../../ui/classes'
 import { count, decimal } from '../../../ui/text'
 import { meaningOf, reportsText } from '../../../ui/text/later'
 import { pathOf } from '../pages'
-import { changeOf, type Sold, soldFrom } from '../rules/compare'
-import type { VenueMoment } from '../rules/days'
+import { changeOf, type SalesTotals, soldFrom } from '../rules/compare'
+import type { DayAndHour } from '../rules/days'
 import { columnOf, sumOf } from '../rules/table'
-import { moneyText, shareText, type Telling } from '../rules/value-text'
+import { moneyText, shareText, type ValueFormatContext } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 
 export interface FiguresProps {
@@ -17,10 +17,10 @@ export interface FiguresProps {
   /** The reports for the comparison period. */
   earlier: ReportPage | undefined
   /** The moment up to which both periods are compared, if the shown period is not over. */
-  upTo: VenueMoment | undefined
+  upTo: DayAndHour | undefined
   /** With `upTo`: the hours of each period's last day. */
   lastDays: Record<'now' | 'earlier', ReportPage | undefined>
-  told: Telling
+  told: ValueFormatContext
 }
 
 const text = reportsText.figures
@@ -82,7 +82,7 @@ export function figuresOf(page: ReportPage): Record<(typeof keys)[number], numbe
   return Object.fromEntries(keys.map(key => [key, figure(key)])) as ReturnType<typeof figuresOf>
 }
 
-function soldOf(page: ReportPage, without: Sold = { tickets: 0, grossMinor: 0, netMinor: 0 }): Sold {
+function soldOf(page: ReportPage, without: SalesTotals = { tickets: 0, grossMinor: 0, netMinor: 0 }): SalesTotals {
   return {
     grossMinor: figuresOf(page).gross - without.grossMinor,
     netMinor: figuresOf(page).net - without.netMinor,
@@ -126,7 +126,7 @@ const mostShown = 9.99
 function Change(props: {
   now: number
   before: number | undefined
-  upTo: VenueMoment | undefined
+  upTo: DayAndHour | undefined
   text(value: number): string
 }) {
   const { now, before = 0, upTo } = props

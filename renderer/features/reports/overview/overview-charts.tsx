@@ -5,11 +5,11 @@ import { Card } from '../../../ui/card'
 import { reportsText } from '../../../ui/text/later'
 import { Chart } from '../charts/chart'
 import { chartOf } from '../charts/chart-data'
-import { Legend, type LegendProps } from '../charts/legend'
+import { Legend, type ChartLegendProps } from '../charts/legend'
 import { type PlainReport, pathOf } from '../pages'
-import { type Asked, addressOf } from '../rules/asked'
+import { type ReportSelection, addressOf } from '../rules/asked'
 import { shownIn } from '../rules/shown'
-import type { Telling } from '../rules/value-text'
+import type { ValueFormatContext } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
 import type { OverviewFigures } from './use-overview'
@@ -26,8 +26,8 @@ export function OverviewCharts({
   legend,
   told,
   asked,
-}: OverviewFigures & { asked: Asked }) {
-  const ofLately = useMemo((): Asked => ({ ...asked, period: '28-days' }), [asked])
+}: OverviewFigures & { asked: ReportSelection }) {
+  const ofLately = useMemo((): ReportSelection => ({ ...asked, period: '28-days' }), [asked])
   return (
     <div className="grid shrink-0 grid-cols-2 gap-2.5 print:mb-4">
       <ChartCard
@@ -47,9 +47,9 @@ interface ChartCardProps {
   title: string
   page: ReportPage | undefined
   before?: ReportPage | undefined
-  legend?: LegendProps | undefined
-  asked: Asked
-  told: Telling
+  legend?: ChartLegendProps | undefined
+  asked: ReportSelection
+  told: ValueFormatContext
 }
 
 function ChartCard({ name, title, page, before, legend, asked, told }: ChartCardProps) {

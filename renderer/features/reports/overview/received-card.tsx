@@ -5,7 +5,7 @@ import { valueInWords } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { pathOf } from '../pages'
-import { type Asked, addressOf } from '../rules/asked'
+import { type ReportSelection, addressOf } from '../rules/asked'
 import { columnOf, sumOf } from '../rules/table'
 import { moneyText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
@@ -15,7 +15,7 @@ const text = reportsText.received
 const [net, spent] = [columnOf('received', 'net'), columnOf('received', 'spent')]
 
 /** The money that reached the drawers and the bank, by method. Spent gift cards stand below it. */
-export function ReceivedCard({ now, asked }: { now: ReportPage; asked: Asked }) {
+export function ReceivedCard({ now, asked }: { now: ReportPage; asked: ReportSelection }) {
   const rows = rowsOf(now, 'received')
   const { beside } = figuresOf(now)
   const paidBy = (...methods: string[]) =>

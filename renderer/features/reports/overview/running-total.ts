@@ -1,15 +1,15 @@
 import { reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
-import { type Asked, addressOf } from '../rules/asked'
-import { type Days, eachDay, lengthOf, placeInDay, type VenueMoment } from '../rules/days'
+import { type ReportSelection, addressOf } from '../rules/asked'
+import { type Days, eachDay, lengthOf, placeInDay, type DayAndHour } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
-import { dayText, moneyText, type Telling, valueText, wholeMoneyText } from '../rules/value-text'
+import { dayText, moneyText, type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 
 /** One day grows by the hour, and a longer period by the day. */
 export const stepsReportOf = (days: Days) => (lengthOf(days) === 1 ? 'by-time' : 'by-day')
 
-interface Source {
+interface RunningTotalSource {
   /** The days of the axis, which may reach beyond today. */
   days: Days
   report: 'by-time' | 'by-day'
@@ -17,13 +17,13 @@ interface Source {
   earlier: { days: Days; rows: readonly ReportRow[] } | undefined
   /** The running target of each day; empty without one. */
   target: readonly number[]
-  now: VenueMoment
-  asked: Asked
-  told: Telling
+  now: DayAndHour
+  asked: ReportSelection
+  told: ValueFormatContext
 }
 
 /** Net sales as they add up, beside the earlier period and the target. Each point leads to the orders that it added. */
-export function runningTotal(source: Source): Points {
+export function runningTotal(source: RunningTotalSource): Points {
   const { report, rows, earlier, asked, told } = source
   const { at } = columnOf(report, 'net')
   const netOf = (rows: readonly ReportRow[] = []) => new Map(rows.map(row => [row[0], Number(row[at])]))
@@ -50,17 +50,17 @@ export function runningTotal(source: Source): Points {
   return { as: 'line', figure, points, exact, text, description: `${figure}: ${exact(sum)}` }
 }
 
-interface Step {
+interface RunningTotalStep {
   /** Its day or hour, and those that it is compared with. */
   key: string | number
   keysBefore: (string | number)[]
   label: string
   isToCome: boolean
   target: number | undefined
-  narrowed: Asked
+  narrowed: ReportSelection
 }
 
-function daySteps({ days, earlier, target, now }: Source): Step[] {
+function daySteps({ days, earlier, target, now }: RunningTotalSource): RunningTotalStep[] {
   const before = earlier ? eachDay(earlier.days) : []
   return eachDay(days).map((day, n) => ({
     key: day,
@@ -73,7 +73,7 @@ function daySteps({ days, earlier, target, now }: Source): Step[] {
   }))
 }
 
-const hourSteps = ({ days, earlier, target, now, told }: Source): Step[] =>
+const hourSteps = ({ days, earlier, target, now, told }: RunningTotalSource): RunningTotalStep[] =>
   Array.from({ length: 24 }, (_, hour) => hour)
     .sort((one, other) => placeInDay(one, told) - placeInDay(other, told))
     .map((hour, place) => ({

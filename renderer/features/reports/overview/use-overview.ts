@@ -3,9 +3,9 @@ import type { ReportName } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
 import { reportsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
-import { type Asked, filterOf } from '../rules/asked'
+import { type ReportSelection, filterOf } from '../rules/asked'
 import { comparisonOf } from '../rules/compare'
-import { type Days, daysOf, lengthOf, monthOf, type Period } from '../rules/days'
+import { type Days, daysOf, lengthOf, monthOf, type ReportPeriod } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
 import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
 import { shownIn } from '../rules/shown'
@@ -18,13 +18,13 @@ export const usual = '28-days'
 export type OverviewFigures = ReturnType<typeof useOverview>
 
 /** This month is drawn to its end, where its target is. Everything begins with the first sale. */
-function axisOf(period: Period, today: string, firstSale = today): Days {
+function axisOf(period: ReportPeriod, today: string, firstSale = today): Days {
   if (period === 'month') return monthOf(today)
   return period === 'everything' ? { from: firstSale, until: today } : daysOf(period, today)
 }
 
 /** Reads everything that the overview shows. */
-export function useOverview(asked: Asked) {
+export function useOverview(asked: ReportSelection) {
   const moment = useVenueMoment()
   const { period = usual } = asked
   const filter = filterOf(asked, usual, moment.day)

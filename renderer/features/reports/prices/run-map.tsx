@@ -6,7 +6,7 @@ import { areaOf } from '../../../seat-plan/plan'
 import { showInventory, useInventory, useSeatPlan } from '../../../stores/inventory'
 import { runsText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
-import { ordersOf, type Run } from '../production/runs'
+import { ordersOf, type ProductionRun } from '../production/runs'
 import { moneyText, shareText } from '../rules/value-text'
 import { seatName } from '../seats/describe'
 import { salesDrawing } from '../seats/drawing'
@@ -18,7 +18,7 @@ import { figuresOn, type RunPlan, type SeatFigure, shadesOf } from './seat-figur
 const text = runsText.plan
 
 /** One plan of a run, with each seat shaded by a figure, and its legend. */
-export function RunMap({ run, shown, figure }: { run: Run; shown: RunPlan; figure: SeatFigure }) {
+export function RunMap({ run, shown, figure }: { run: ProductionRun; shown: RunPlan; figure: SeatFigure }) {
   const { eventId } = shown
   useEffect(() => showInventory(eventId), [eventId])
   const isThere = useInventory(state => state.status === 'shown' && state.eventId === eventId)

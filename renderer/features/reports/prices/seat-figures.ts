@@ -1,4 +1,4 @@
-import type { Plan } from '../../../seat-plan/plan'
+import type { SeatPlan } from '../../../seat-plan/plan'
 import type { ReportRow } from '../rules/table'
 
 /** How a seat sold over the dates on which it was on offer. `average` is 0 if it was only given away. */
@@ -34,7 +34,7 @@ export function plansOf(rows: readonly ReportRow[]): RunPlan[] {
 }
 
 /** The figures of each seat, by its index in the plan. */
-export function figuresOn(plan: Plan, run: RunPlan): SeatFigures[] {
+export function figuresOn(plan: SeatPlan, run: RunPlan): SeatFigures[] {
   const seats = Array<SeatFigures>(plan.count).fill({ dates: run.dates, sold: 0, full: 0, average: 0 })
   for (const { areaId, indexOfSlot } of plan.areas) {
     const packed: [number, number, number, number, number][] = JSON.parse(run.areas.get(areaId) ?? '[]')

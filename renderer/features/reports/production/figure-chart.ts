@@ -1,14 +1,14 @@
 import type { TableColumn } from '#shared/reports/reports'
 import { booksText, reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
-import { type Telling, valueText, wholeMoneyText } from '../rules/value-text'
+import { type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 
 /** A chart of one column's figure, with all its points. Bars keep their cents, because they show prices. */
 export function figureChart(
   as: Points['as'],
   { kind, heading }: TableColumn,
   points: Points['points'],
-  told: Telling,
+  told: ValueFormatContext,
 ): Points {
   const exact = (value: number) => valueText(value, kind, told)
   const text =

@@ -3,14 +3,14 @@ import type { ChartPoint } from '../charts/points'
 import { firstDay, lengthOf, plusDays } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { shareText } from '../rules/value-text'
-import { ordersOf, type Run } from './runs'
+import { ordersOf, type ProductionRun } from './runs'
 
 export const paceFigures = ['sales', 'sold', 'full'] as const
 export type PaceFigure = (typeof paceFigures)[number]
 
 /** A run with its rows of the report `run-pace`. */
 export interface Paced {
-  run: Run
+  run: ProductionRun
   rows: readonly ReportRow[]
 }
 
@@ -18,7 +18,7 @@ export interface Paced {
 const daysDrawnAfter = 30
 
 const daysAt = columnOf('run-pace', 'days').at
-const daysToGo = ({ firstNight }: Run, day: string) => lengthOf({ from: day, until: firstNight }) - 1
+const daysToGo = ({ firstNight }: ProductionRun, day: string) => lengthOf({ from: day, until: firstNight }) - 1
 const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
 
 /** What a run had reached so many days before its first night. */

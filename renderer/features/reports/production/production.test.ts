@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { columnOf } from '../rules/table'
 import { pacePoints, paceStatusOn } from './pace'
-import { mostAlike, type Run, runOf, runsBefore, usualRun } from './runs'
+import { mostAlike, type ProductionRun, runOf, runsBefore, usualRun } from './runs'
 
-const run = (productionId: string, firstNight: string, more?: Partial<Run>): Run => ({
+const run = (productionId: string, firstNight: string, more?: Partial<ProductionRun>): ProductionRun => ({
   productionId,
   name: productionId,
   type: 'Play',
@@ -44,7 +44,7 @@ it('compares with its namesake, or else the last finished one of its type; the f
   expect(mostAlike(runs, run('jazz', today, { type: 'Jazz' }), today)).toBeUndefined()
 })
 
-const paced = (of: Run, ...totals: [days: number, sold: number][]) => ({
+const paced = (of: ProductionRun, ...totals: [days: number, sold: number][]) => ({
   run: of,
   rows: totals.map(([days, sold]) => [of.productionId, '', days, sold, 0, 0]),
 })

@@ -1,13 +1,13 @@
 import { Meter } from '../../../ui/meter'
 import { booksText, reportsText, runsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
-import { shareText, type Telling, valueText } from '../rules/value-text'
+import { shareText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { figureName } from './figure-field'
 
 const column = (key: string) => columnOf('run-dates', key)
 
 /** What a run has taken, beside the most that it could take. @param rows of the report `run-dates` */
-export function RunFigures({ rows, told }: { rows: readonly ReportRow[]; told: Telling }) {
+export function RunFigures({ rows, told }: { rows: readonly ReportRow[]; told: ValueFormatContext }) {
   const sum = (key: string) => sumOf(rows, column(key))
   const shareOf = (part: string, whole: string) => (sum(whole) > 0 ? sum(part) / sum(whole) : 0)
   const reached = shareOf('sales', 'potential')

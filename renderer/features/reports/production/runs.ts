@@ -1,9 +1,9 @@
 import { pathOf } from '../pages'
-import { type Asked, addressOf } from '../rules/asked'
+import { type ReportSelection, addressOf } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 
 /** The dates of a production that are priced in one currency. */
-export interface Run {
+export interface ProductionRun {
   productionId: string
   name: string
   type: string
@@ -14,7 +14,7 @@ export interface Run {
 }
 
 /** @param rows of the report `runs`, the latest first */
-export const runsOf = (rows: readonly ReportRow[]): Run[] =>
+export const runsOf = (rows: readonly ReportRow[]): ProductionRun[] =>
   rows.map(([productionId, name, type, currency, firstNight, lastNight, sold]) => ({
     productionId: String(productionId),
     name: String(name),
@@ -25,27 +25,27 @@ export const runsOf = (rows: readonly ReportRow[]): Run[] =>
     sold: Number(sold),
   }))
 
-const bestSelling = (runs: readonly Run[]) => runs.toSorted((one, other) => other.sold - one.sold)[0]
+const bestSelling = (runs: readonly ProductionRun[]) => runs.toSorted((one, other) => other.sold - one.sold)[0]
 
 /** A production's run in this currency, or else the one that sold most. */
-export function runOf(runs: readonly Run[], productionId: string, currency: string | undefined) {
+export function runOf(runs: readonly ProductionRun[], productionId: string, currency: string | undefined) {
   const own = runs.filter(run => run.productionId === productionId)
   return own.find(run => run.currency === currency) ?? bestSelling(own)
 }
 
 /** What a page opens on: the best seller that is not over, or else the latest that sold anything. */
-export function usualRun(runs: readonly Run[], today: string): Run | undefined {
+export function usualRun(runs: readonly ProductionRun[], today: string): ProductionRun | undefined {
   const selling = runs.filter(({ sold }) => sold > 0)
   return bestSelling(selling.filter(({ lastNight }) => lastNight >= today)) ?? selling[0] ?? runs[0]
 }
 
 /** What a run can be compared with. */
-export const runsBefore = (runs: readonly Run[], { productionId, firstNight }: Run): Run[] =>
+export const runsBefore = (runs: readonly ProductionRun[], { productionId, firstNight }: ProductionRun): ProductionRun[] =>
   runs.filter(run => run.sold > 0 && run.firstNight <= firstNight && run.productionId !== productionId)
 
 /** The latest of those most like it, which must have its name or its type. Each likeness narrows the choice, unless it would leave nothing. */
-export function mostAlike(earlier: readonly Run[], run: Run, today: string): Run | undefined {
-  const likenesses: ((other: Run) => boolean)[] = [
+export function mostAlike(earlier: readonly ProductionRun[], run: ProductionRun, today: string): ProductionRun | undefined {
+  const likenesses: ((other: ProductionRun) => boolean)[] = [
     other => other.currency === run.currency,
     other => other.name === run.name,
     other => other.type === run.type,
@@ -56,5 +56,5 @@ export function mostAlike(earlier: readonly Run[], run: Run, today: string): Run
 }
 
 /** The address of the orders behind a figure of a run. */
-export const ordersOf = ({ productionId, currency }: Run, narrowed: Asked): string =>
+export const ordersOf = ({ productionId, currency }: ProductionRun, narrowed: ReportSelection): string =>
   addressOf(pathOf('orders'), { period: 'everything', productionId, currency, ...narrowed })

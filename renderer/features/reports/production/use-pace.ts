@@ -6,7 +6,7 @@ import { rowsOf } from '../use-reports'
 import { figureChart } from './figure-chart'
 import { figureName } from './figure-field'
 import { type PaceFigure, paceFigures, pacePoints, paceStatusOn } from './pace'
-import type { Run } from './runs'
+import type { ProductionRun } from './runs'
 import type { ChosenRun } from './use-run'
 
 const text = runsText.pace
@@ -15,7 +15,7 @@ const text = runsText.pace
  * The chart of running totals, the choice of its figure, and the sentences that say how the run stands.
  * @param pages the answers about the run, and about `other`
  */
-export function usePace({ run, today, told }: ChosenRun, other: Run | undefined, pages?: ReportPage[]) {
+export function usePace({ run, today, told }: ChosenRun, other: ProductionRun | undefined, pages?: ReportPage[]) {
   const [wanted, onValue] = useState<PaceFigure>('sales')
   const isForeign = other !== undefined && other.currency !== run?.currency
   const figures = paceFigures.filter(paceFigure => !isForeign || paceFigure !== 'sales')

@@ -7,7 +7,7 @@ import { daysOf } from '../rules/days'
 import { useAsked } from '../use-asked'
 import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
-import { type Run, runOf, runsOf, usualRun } from './runs'
+import { type ProductionRun, runOf, runsOf, usualRun } from './runs'
 
 /** The run that the address names by its production or by one of its dates, or else the usual one. */
 export function useRun() {
@@ -29,9 +29,9 @@ export function useRun() {
     today,
     productions: choices.productions,
     told: useTelling(run?.currency),
-    labelOf: ({ productionId, name }: Run) => chosenIn(choices, { productionId }).label ?? name,
+    labelOf: ({ productionId, name }: ProductionRun) => chosenIn(choices, { productionId }).label ?? name,
     /** What to ask for these reports of a run: nothing, while there is none. */
-    about: (of: Run | undefined, ...names: ReportName[]): ReportQuestion[] =>
+    about: (of: ProductionRun | undefined, ...names: ReportName[]): ReportQuestion[] =>
       of ? [{ names, filter: { ...always, productionId: of.productionId, currency: of.currency } }] : [],
   }
 }

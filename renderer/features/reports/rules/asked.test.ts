@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { type Asked, addressOf, carriedOn, filterOf, readAsked } from './asked'
+import { type ReportSelection, addressOf, carriedOn, filterOf, readAsked } from './asked'
 
 const searchOf = (address: string) => address.split('?')[1] ?? ''
 
 it('finds in an address what was asked for', () => {
-  const all: Asked[] = [
+  const all: ReportSelection[] = [
     {},
     { period: 'week' },
     { period: { from: '2026-11-01', until: '2026-11-20' }, currency: 'GBP' },
@@ -31,7 +31,7 @@ it('asks the terminal for the days that a period has today', () => {
 })
 
 it('carries the month past a view that began without it', () => {
-  const before: Asked = { period: 'last-month', eventId: 'ferry' }
+  const before: ReportSelection = { period: 'last-month', eventId: 'ferry' }
   expect(carriedOn({}, { ...before, rows: 'dates' })).toEqual(before)
   expect(carriedOn({ productionId: 'salt' }, before)).toEqual({ period: 'last-month', productionId: 'salt' })
 })

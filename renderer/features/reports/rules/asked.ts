@@ -1,5 +1,5 @@
 import { type ReportFilter, reportFilter } from '#shared/reports/contract'
-import { daysOf, type NamedPeriod, namedPeriods, type Period } from './days'
+import { daysOf, type NamedPeriod, namedPeriods, type ReportPeriod } from './days'
 
 /** The filter fields that appear in the address under their own names. */
 const parts = [
@@ -7,14 +7,14 @@ const parts = [
   ...(['ticket', 'priceKey', 'weekday', 'hour', 'extra'] as const),
   ...(['zone', 'priceName', 'playsOn', 'seat'] as const),
 ]
-type Part = (typeof parts)[number]
+type ReportFilterKey = (typeof parts)[number]
 
 export const rowKinds = ['productions', 'dates'] as const
 
 /** The parameters of a reports page, as its address holds them. */
-export interface Asked extends Pick<ReportFilter, Part> {
+export interface ReportSelection extends Pick<ReportFilter, ReportFilterKey> {
   /** Absent: the page's default period. */
-  period?: Period
+  period?: ReportPeriod
   /** The event to compare with. Empty: none. Absent: the last similar event. */
   against?: string
   /** Absent: productions, or the dates of the one that is chosen. */
@@ -22,7 +22,7 @@ export interface Asked extends Pick<ReportFilter, Part> {
 }
 
 /** Parses the query string. Invalid values are dropped, so that an old or mistyped link still opens. */
-export function readAsked(search: string): Asked {
+export function readAsked(search: string): ReportSelection {
   const params = new URLSearchParams(search)
   const one = <N extends keyof typeof reportFilter.shape>(name: N): ReportFilter[N] | undefined => {
     const value = reportFilter.shape[name].safeParse(params.get(name) || undefined)
@@ -30,20 +30,20 @@ export function readAsked(search: string): Asked {
   }
   const [from, until] = [one('from'), one('until')].sort()
   const named = namedPeriods.find(name => name === params.get('period'))
-  const period: Period | undefined = from && until ? { from, until } : named
+  const period: ReportPeriod | undefined = from && until ? { from, until } : named
   const narrowed = parts.map(name => [name, one(name)] as const).filter(([, value]) => value !== undefined)
   const against = params.get('against')
   const rows = rowKinds.find(kind => kind === params.get('rows'))
   return {
     ...(rows && { rows }),
     ...(period && { period }),
-    ...(Object.fromEntries(narrowed) as Pick<ReportFilter, Part>),
+    ...(Object.fromEntries(narrowed) as Pick<ReportFilter, ReportFilterKey>),
     ...(against !== null && { against }),
   }
 }
 
 /** The address of a page with these parameters; the inverse of `readAsked`. */
-export function addressOf(path: string, { period, ...others }: Asked): string {
+export function addressOf(path: string, { period, ...others }: ReportSelection): string {
   const told = typeof period === 'object' ? period : period && { period }
   const all = Object.entries({ ...told, ...others }).map(([name, value]) => [name, String(value)])
   const params = new URLSearchParams(all)
@@ -51,7 +51,7 @@ export function addressOf(path: string, { period, ...others }: Asked): string {
 }
 
 /** Converts the parameters into the filter that the terminal takes. */
-export function filterOf(asked: Asked, otherwise: NamedPeriod, today: string): ReportFilter {
+export function filterOf(asked: ReportSelection, otherwise: NamedPeriod, today: string): ReportFilter {
   const { period = otherwise, against: _against, rows: _rows, ...others } = asked
   return { ...daysOf(period, today), ...others }
 }
@@ -60,7 +60,7 @@ export function filterOf(asked: Asked, otherwise: NamedPeriod, today: string): R
  * The filter that the next view takes over. What only one view heeds stays behind.
  * @param setAside the filter that this view began without; it returns, unless the view was given its own
  */
-export function carriedOn(asked: Asked, setAside: Asked = {}): Asked {
+export function carriedOn(asked: ReportSelection, setAside: ReportSelection = {}): ReportSelection {
   const { period } = setAside
   const whole = Object.keys(asked).length > 0 ? { ...(period && { period }), ...asked } : setAside
   const { against: _against, rows: _rows, extra: _extra, ...carried } = whole
@@ -68,7 +68,7 @@ export function carriedOn(asked: Asked, setAside: Asked = {}): Asked {
 }
 
 /** Only the days and the currency. */
-export const ofWholeVenue = ({ period, currency }: Asked): Asked => ({
+export const ofWholeVenue = ({ period, currency }: ReportSelection): ReportSelection => ({
   ...(period && { period }),
   ...(currency && { currency }),
 })

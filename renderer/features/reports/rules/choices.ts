@@ -2,9 +2,9 @@ import { usualName } from '#shared/events/production-of'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { dayAndYear } from '../../../ui/dates'
 import { booksText } from '../../../ui/text/later'
-import type { Asked } from './asked'
+import type { ReportSelection } from './asked'
 import type { ReportRow } from './table'
-import { type Telling, valueText } from './value-text'
+import { type ValueFormatContext, valueText } from './value-text'
 
 export interface EventChoice {
   eventId: string
@@ -34,7 +34,7 @@ export interface ProductionChoice {
 }
 
 /** The performances and the productions, each the latest first. */
-export interface Programme {
+export interface ProgrammeChoices {
   events: readonly EventChoice[]
   productions: readonly ProductionChoice[]
 }
@@ -46,7 +46,7 @@ const markOfAll = (dates: readonly EventChoice[]) =>
   dates.every(({ mark }) => mark === dates[0]?.mark) ? dates[0]?.mark : undefined
 
 /** Finds the mark of a report's row, which is that of its date or production. A report with a status of its own needs none. */
-export function marksIn(name: ReportName, { events, productions }: Programme) {
+export function marksIn(name: ReportName, { events, productions }: ProgrammeChoices) {
   const at = (wanted: string) => columnsOf(name).findIndex(({ key }) => key === wanted)
   const [idAt, marks] =
     at('eventId') < 0
@@ -57,7 +57,7 @@ export function marksIn(name: ReportName, { events, productions }: Programme) {
 }
 
 /** @param rows of the report `performances` */
-export function programmeOf(rows: readonly ReportRow[], told: Telling): Programme {
+export function programmeOf(rows: readonly ReportRow[], told: ValueFormatContext): ProgrammeChoices {
   const events = rows.map(([productionId, eventId, name, starts = null, type, sold, status, takenBack]) => ({
     productionId: String(productionId),
     eventId: String(eventId),
@@ -93,7 +93,7 @@ export function programmeOf(rows: readonly ReportRow[], told: Telling): Programm
 }
 
 /** The production and the date that a page is about. `label` names the narrower of the two. */
-export function chosenIn({ events, productions }: Programme, asked: Asked) {
+export function chosenIn({ events, productions }: ProgrammeChoices, asked: ReportSelection) {
   const event = events.find(({ eventId }) => eventId === asked.eventId)
   const wanted = event?.productionId ?? asked.productionId
   const production = productions.find(({ productionId }) => productionId === wanted)

@@ -5,24 +5,24 @@ import {
   daysOf,
   lengthOf,
   monthsUntil,
-  type Period,
+  type ReportPeriod,
   placeInDay,
   plusDays,
-  type VenueDays,
-  type VenueMoment,
+  type BusinessDaySettings,
+  type DayAndHour,
   wholeMonthsIn,
 } from './days'
 import { columnOf, sumOf } from './table'
 
 /** The period that another is compared with. */
-export interface Comparison {
+export interface ComparisonPeriod {
   days: Days
   /** Both periods are compared up to this moment, if the shown period is not over. */
-  upTo: VenueMoment | undefined
+  upTo: DayAndHour | undefined
 }
 
 /** @returns undefined for the period `everything`, which has nothing before it */
-export function comparisonOf(period: Period, shown: Days, now: VenueMoment): Comparison | undefined {
+export function comparisonOf(period: ReportPeriod, shown: Days, now: DayAndHour): ComparisonPeriod | undefined {
   if (period === 'everything') return undefined
   const isShort = shown.until === now.day && lengthOf(shown) <= 7
   const days =
@@ -33,7 +33,7 @@ export function comparisonOf(period: Period, shown: Days, now: VenueMoment): Com
 }
 
 /** For whole months, as many before them. For this month, as many days of the last one as it has had. */
-function monthsBefore(period: Period, shown: Days): Days | undefined {
+function monthsBefore(period: ReportPeriod, shown: Days): Days | undefined {
   const months = period !== '28-days' && wholeMonthsIn(shown)
   if (months) return monthsUntil(shown.from, months, 1)
   const before = daysOf('last-month', shown.from)
@@ -46,7 +46,7 @@ export function changeOf(now: number, before: number): number | undefined {
   return before > 0 ? now / before - 1 : undefined
 }
 
-export interface Sold {
+export interface SalesTotals {
   tickets: number
   grossMinor: number
   netMinor: number
@@ -59,8 +59,8 @@ export interface Sold {
 export function soldFrom(
   byTime: ReportPage['reports'][number]['rows'],
   hour: number,
-  venue: Pick<VenueDays, 'businessDayStartsAt'>,
-): Sold {
+  venue: Pick<BusinessDaySettings, 'businessDayStartsAt'>,
+): SalesTotals {
   const { at } = columnOf('by-time', 'hour')
   const since = byTime.filter(row => placeInDay(Number(row[at]), venue) >= placeInDay(hour, venue))
   const later = (key: string) => sumOf(since, columnOf('by-time', key))

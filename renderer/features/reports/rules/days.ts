@@ -20,10 +20,10 @@ export const namedPeriods = [
   'everything',
 ] as const
 export type NamedPeriod = (typeof namedPeriods)[number]
-export type Period = NamedPeriod | Days
+export type ReportPeriod = NamedPeriod | Days
 
 /** The settings that define a venue's business days. */
-export interface VenueDays {
+export interface BusinessDaySettings {
   /** IANA name */
   timeZone: string
   /** When one business day ends and the next begins, such as `04:00`. */
@@ -31,7 +31,7 @@ export interface VenueDays {
 }
 
 /** An instant by the clock of the venue. */
-export interface VenueMoment {
+export interface DayAndHour {
   /** The business day: what is sold at one in the morning belongs to the evening before. */
   day: string
   /** 0 to 23 */
@@ -43,7 +43,7 @@ const dayMs = 86_400_000
 export const firstDay = '2000-01-01'
 
 /** @param now epoch milliseconds */
-export function venueMoment(now: number, { timeZone, businessDayStartsAt }: VenueDays): VenueMoment {
+export function venueMoment(now: number, { timeZone, businessDayStartsAt }: BusinessDaySettings): DayAndHour {
   const { day, hour } = businessDays(timeZone, businessDayStartsAt)(now)
   return { day: new Date(day * dayMs).toISOString().slice(0, 10), hour }
 }
@@ -51,7 +51,7 @@ export function venueMoment(now: number, { timeZone, businessDayStartsAt }: Venu
 /** An hour's position in a business day: the hours after midnight come last. */
 export function placeInDay(
   hour: number,
-  { businessDayStartsAt }: Pick<VenueDays, 'businessDayStartsAt'>,
+  { businessDayStartsAt }: Pick<BusinessDaySettings, 'businessDayStartsAt'>,
 ): number {
   return (hour - Number.parseInt(businessDayStartsAt, 10) + 24) % 24
 }
@@ -68,7 +68,7 @@ export const lengthOf = ({ from, until }: Days) => (Date.parse(until) - Date.par
 export const weekdayOf = (day: string) => new Date(day).getUTCDay() || 7
 
 /** The days that a period has, when `today` is the business day. */
-export function daysOf(period: Period, today: string): Days {
+export function daysOf(period: ReportPeriod, today: string): Days {
   if (typeof period === 'object') return period
   if (period === 'last-month') return daysOf('month', plusDays(daysOf('month', today).from, -1))
   if (period === 'last-year') return daysOf('year', plusDays(daysOf('year', today).from, -1))

@@ -1,5 +1,5 @@
-import type { ReportPage } from '../pages'
-import type { Asked } from './asked'
+import type { ReportPageSpec } from '../pages'
+import type { ReportSelection } from './asked'
 import type { EventChoice } from './choices'
 
 /**
@@ -22,7 +22,7 @@ export function lastLike(
 }
 
 /** The event that a page is about, and the one that is shown beside it. */
-export function comparedIn(events: readonly EventChoice[], page: ReportPage, asked: Asked) {
+export function comparedIn(events: readonly EventChoice[], page: ReportPageSpec, asked: ReportSelection) {
   const of = (eventId: string | undefined) => events.find(event => event.eventId === eventId)
   const last = asked.against === undefined ? lastLike(events, asked.eventId) : of(asked.against)
   return { event: of(asked.eventId), other: page.comparesEvents ? last : undefined }

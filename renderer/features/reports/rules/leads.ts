@@ -1,6 +1,6 @@
 import type { ReportName } from '#shared/reports/reports'
-import { pathOf, type ReportPage } from '../pages'
-import { type Asked, addressOf } from './asked'
+import { pathOf, type ReportPageSpec } from '../pages'
+import { type ReportSelection, addressOf } from './asked'
 import { columnOf, type ReportRow } from './table'
 
 /**
@@ -10,8 +10,8 @@ import { columnOf, type ReportRow } from './table'
  */
 export function leadOf(
   name: ReportName,
-  { leadsTo }: Pick<ReportPage, 'leadsTo'>,
-  asked: Asked,
+  { leadsTo }: Pick<ReportPageSpec, 'leadsTo'>,
+  asked: ReportSelection,
 ): ((row: ReportRow) => string | undefined) | undefined {
   if (!leadsTo) return undefined
   if (typeof leadsTo === 'function') return row => leadsTo(row, asked)
@@ -24,7 +24,7 @@ export function leadOf(
   return row => {
     const own = Object.entries(leadsTo.by).map(([part, column]) => [part, valueIn(row, column)])
     const known = own.filter(([, value]) => value !== undefined)
-    const { day, ...others } = Object.fromEntries(known) as Asked & { day?: string }
+    const { day, ...others } = Object.fromEntries(known) as ReportSelection & { day?: string }
     const period = day === undefined ? {} : { period: { from: day, until: day } }
     return addressOf(pathOf(leadsTo.report), { ...asked, ...others, ...period })
   }

@@ -1,10 +1,10 @@
 import type { Catalogue } from '#shared/languages/index'
 import { reportsText } from '../../../ui/text/later'
-import type { Asked } from './asked'
+import type { ReportSelection } from './asked'
 
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
 export function narrowedTo(
-  { seller, terminalId, method, extra, priceKey, weekday, hour, zone, priceName, playsOn, seat }: Asked,
+  { seller, terminalId, method, extra, priceKey, weekday, hour, zone, priceName, playsOn, seat }: ReportSelection,
   text: Catalogue['exportText']['filters']['narrowed'] = reportsText.filter.narrowed,
 ): string[] {
   return [

@@ -1,11 +1,11 @@
-import { daysOf, type Period, plusDays } from './days'
+import { daysOf, type ReportPeriod, plusDays } from './days'
 
 /** The last day with sales up to the `usual` one, by its name if it has one. Without any, today if it has sales. */
 export function openingPeriod(
   usual: 'today' | 'yesterday',
   daysWithSales: readonly string[],
   today: string,
-): Period {
+): ReportPeriod {
   const { until } = daysOf(usual, today)
   const last = daysWithSales
     .filter(day => day <= until)

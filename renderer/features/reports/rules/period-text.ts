@@ -1,11 +1,11 @@
 import { dayAndYear } from '../../../ui/dates'
 import { reportsText } from '../../../ui/text/later'
-import type { Comparison } from './compare'
-import { type Days, daysOf, lengthOf, type Period, wholeMonthsIn } from './days'
+import type { ComparisonPeriod } from './compare'
+import { type Days, daysOf, lengthOf, type ReportPeriod, wholeMonthsIn } from './days'
 import { dayText, monthsText } from './value-text'
 
 /** `Today`, `October 2026`, `Custom dates` */
-export function nameOfPeriod(period: Period): string {
+export function nameOfPeriod(period: ReportPeriod): string {
   if (typeof period !== 'object') return reportsText.filter.periods[period]
   return wholeMonthsIn(period) ? monthsText(period) : reportsText.filter.ownDays
 }
@@ -13,7 +13,7 @@ export function nameOfPeriod(period: Period): string {
 const dateOf = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
 /** For paper and files, which are kept: `Today, 20 Nov 2026`, `Everything, … – 20 Nov 2026`. */
-export function periodText(period: Period, today: string): string {
+export function periodText(period: ReportPeriod, today: string): string {
   const { from, until } = daysOf(period, today)
   const first = period === 'everything' ? '…' : dateOf(from)
   const dates = from === until ? first : `${first} – ${dateOf(until)}`
@@ -25,7 +25,7 @@ export function daysText({ from, until }: Days): string {
 }
 
 /** `Fri 13 Nov`, `All Fri 13 Nov` beside a day that is not over, or several days */
-export function nameOfComparison({ days, upTo }: Comparison): string {
+export function nameOfComparison({ days, upTo }: ComparisonPeriod): string {
   if (lengthOf(days) > 1) return daysText(days)
   return upTo ? reportsText.cards.allOf(daysText(days)) : daysText(days)
 }

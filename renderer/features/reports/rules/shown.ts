@@ -1,6 +1,6 @@
 import { reports } from '#shared/reports/reports'
 import { type PlainReport, reportPages } from '../pages'
-import type { Asked } from './asked'
+import type { ReportSelection } from './asked'
 import { leadOf } from './leads'
 
 const ofProduction: Record<string, string> = { event: 'production', starts: 'first' }
@@ -9,7 +9,7 @@ const ofProduction: Record<string, string> = { event: 'production', starts: 'fir
  * What a view shows: its productions or their dates, how they are drawn, and where a row and the chart lead.
  * @param asked with the period that the view has
  */
-export function shownIn(view: PlainReport, { rows: wanted, ...asked }: Asked) {
+export function shownIn(view: PlainReport, { rows: wanted, ...asked }: ReportSelection) {
   const { shows = view, byProduction, chart, leadsTo, period, hasNoOrders } = reportPages[view]
   const rows = wanted ?? (asked.productionId || asked.eventId ? 'dates' : 'productions')
   const summed = rows === 'productions' && byProduction
@@ -18,7 +18,7 @@ export function shownIn(view: PlainReport, { rows: wanted, ...asked }: Asked) {
   const by = summed
     ? { productionId: 'productionId', ...('priceKey' in reports[name] && { priceKey: 'priceKey' }) }
     : ofDate
-  const ofOrders: Asked = period === 'none' ? { ...asked, period: 'everything' } : asked
+  const ofOrders: ReportSelection = period === 'none' ? { ...asked, period: 'everything' } : asked
   const isToOrders = leadsTo && 'report' in leadsTo && leadsTo.report === 'orders'
   const rowLink = summed
     ? leadOf(name, { leadsTo: { report: view, by } }, { ...asked, rows: 'dates' })

@@ -19,7 +19,7 @@ export function sumOf(rows: readonly ReportRow[], { at }: TableColumn): number {
   return rows.reduce((sum, row) => sum + Number(row[at] ?? 0), 0)
 }
 
-export interface Order {
+export interface SortOrder {
   key: string
   direction: 'ascending' | 'descending'
 }
@@ -30,7 +30,7 @@ const texts = new Intl.Collator(format.locale, { numeric: true })
 export function sortRows(
   rows: readonly ReportRow[],
   { at, kind }: TableColumn,
-  direction: Order['direction'],
+  direction: SortOrder['direction'],
 ) {
   const shown = (value: NonNullable<ReportRow[number]>) =>
     kind === 'text' ? named(valueInWords(value, booksText)) : String(value)

@@ -5,10 +5,10 @@ import type { ReportValue } from '#shared/reports/value'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'
-import type { Days, VenueDays } from './days'
+import type { Days, BusinessDaySettings } from './days'
 
 /** The currency and time settings for formatting a page's values. */
-export interface Telling extends VenueDays {
+export interface ValueFormatContext extends BusinessDaySettings {
   currency: string
   /** Days name their year, however near they are. */
   withYears?: boolean
@@ -19,7 +19,7 @@ const shares = new Intl.NumberFormat(format.locale, { style: 'percent', maximumF
 const smallShares = new Intl.NumberFormat(format.locale, { style: 'percent', maximumFractionDigits: 1 })
 
 /** A value as people read it, whatever it is: `€1,284.00`, `56%`, `Fri 20 Nov`. */
-export function valueText(value: ReportValue, kind: ReportColumnKind, told: Telling): string {
+export function valueText(value: ReportValue, kind: ReportColumnKind, told: ValueFormatContext): string {
   if (value === null) return nothing
   switch (kind) {
     case 'text':

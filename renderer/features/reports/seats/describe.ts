@@ -1,19 +1,19 @@
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { areaOf, labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
+import { areaOf, labelOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
 import { formatMoney, named, placeText } from '../../../ui/text'
 import { booksText, reportsText } from '../../../ui/text/later'
-import { type Telling, valueText } from '../rules/value-text'
+import { type ValueFormatContext, valueText } from '../rules/value-text'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
 /** A seat in words: which one, and when and for how much it was sold, or why it was not. */
-export function describeSale(sales: SeatSales, told: Telling, index: number): SeatWords {
+export function describeSale(sales: SeatSales, told: ValueFormatContext, index: number): SeatWords {
   return { title: seatName(sales.plan, index), state: stateOf(sales, told, index) }
 }
 
-export const seatName = (plan: Plan, index: number) =>
+export const seatName = (plan: SeatPlan, index: number) =>
   placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index))
 
-function stateOf({ condition, soldAt, paidMinor, heldFor }: SeatSales, told: Telling, index: number): string {
+function stateOf({ condition, soldAt, paidMinor, heldFor }: SeatSales, told: ValueFormatContext, index: number): string {
   const text = reportsText.seats
   switch (condition[index]) {
     case unsold:

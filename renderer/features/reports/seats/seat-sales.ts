@@ -1,5 +1,5 @@
 import { saleRanges } from '#shared/events/sale-ranges'
-import type { Plan } from '../../../seat-plan/plan'
+import type { SeatPlan } from '../../../seat-plan/plan'
 import { columnOf, type ReportRow } from '../rules/table'
 
 /** A seat's condition is an index into shared/events/sale-ranges if it is sold, or else one of these. */
@@ -9,7 +9,7 @@ export const held = unsold + 2
 
 /** When and for how much the seats of a venue were sold, by seat index, as the reporting copy says. */
 export interface SeatSales {
-  plan: Plan
+  plan: SeatPlan
   condition: Uint8Array
   /** Milliseconds since 1970. */
   soldAt: Float64Array
@@ -23,7 +23,7 @@ const places = ['areaId', 'standing', 'slots', 'ranges', 'instants', 'amounts'].
 )
 
 /** Puts what the report `seats-packed` says onto a plan. Places that the plan does not have are left out. */
-export function seatSalesOf(plan: Plan, rows: readonly ReportRow[]): SeatSales {
+export function seatSalesOf(plan: SeatPlan, rows: readonly ReportRow[]): SeatSales {
   const condition = new Uint8Array(plan.count).fill(unsold)
   const soldAt = new Float64Array(plan.count)
   const paidMinor = new Float64Array(plan.count)

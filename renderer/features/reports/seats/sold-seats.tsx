@@ -5,7 +5,7 @@ import { showInventory, useInventory, useSeatPlan } from '../../../stores/invent
 import { Card } from '../../../ui/card'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { columnOf, type ReportRow } from '../rules/table'
-import type { Telling } from '../rules/value-text'
+import type { ValueFormatContext } from '../rules/value-text'
 import { describeSale } from './describe'
 import { salesDrawing } from './drawing'
 import { SalesLegend } from './legend'
@@ -18,7 +18,7 @@ export interface SoldSeatsProps {
   /** The rows of the reports `seats` and `seats-packed`, at the same revision. */
   rows: readonly ReportRow[]
   packed: readonly ReportRow[]
-  told: Telling
+  told: ValueFormatContext
 }
 
 const areaId = columnOf('seats', 'areaId').at

@@ -1,4 +1,4 @@
-import { type Draft, markOfPaper, sumOf } from '#shared/drawers/settlement'
+import { type SettlementDraft, markOfPaper, sumOf } from '#shared/drawers/settlement'
 import { applyTerms } from '#shared/drawers/terms'
 import { language } from '../../../ui/text/language'
 import { statementText } from '../../../ui/text/later'
@@ -7,15 +7,15 @@ import { moneyText } from '../rules/value-text'
 const text = statementText.sums
 
 /** A `sum` follows from the lines above it. An `aside` is only compared, not added. */
-type Step = [name: string, minor: number, look?: 'sum' | 'aside']
+type CalculationRow = [name: string, minor: number, look?: 'sum' | 'aside']
 
 const percent = (basisPoints: number) => `${(basisPoints / 100).toLocaleString(language)} %`
 
 /** From what the buyers paid to the net, for a settlement together with its supplements. */
-export function stepsToNet(papers: readonly Draft[]): Step[] {
+export function stepsToNet(papers: readonly SettlementDraft[]): CalculationRow[] {
   const lines = papers.flatMap(paper => paper.lines)
   const [gross, fees] = [sumOf(lines, 'gross'), sumOf(lines, 'fees')]
-  const steps: Step[] =
+  const steps: CalculationRow[] =
     fees === 0
       ? []
       : [
@@ -31,19 +31,19 @@ export function stepsToNet(papers: readonly Draft[]): Step[] {
 }
 
 /** Whether the promoter gets the guarantee, because the share of the whole is less. */
-export function isGuaranteePaid(of: Draft, before: readonly Draft[]): boolean {
+export function isGuaranteePaid(of: SettlementDraft, before: readonly SettlementDraft[]): boolean {
   const papers = [...before, of]
   const whole = applyTerms(of, sumOf(papers, 'netMinor'), sumOf(papers, 'cardMinor'))
   return whole.earnedMinor > whole.byShareMinor
 }
 
 /** From the net to what is due. A supplement works the whole out again, and takes off what `before` has settled. */
-export function stepsToDue(of: Draft, before: readonly Draft[]): Step[] {
+export function stepsToDue(of: SettlementDraft, before: readonly SettlementDraft[]): CalculationRow[] {
   const { shareBasisPoints: share, commissionBasisPoints: commission, royaltyBasisPoints: royalty } = of
   const { guaranteeMinor, costsMinor, costsFor, dueMinor, currency } = of
   const cardMinor = sumOf([...before, of], 'cardMinor')
   const whole = applyTerms(of, sumOf([...before, of], 'netMinor'), cardMinor)
-  const steps: Step[] = []
+  const steps: CalculationRow[] = []
   if (commission)
     steps.push([
       text.commission(percent(commission), moneyText(cardMinor, currency)),

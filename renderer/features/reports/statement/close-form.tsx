@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Draft, Line, Settlement } from '#shared/drawers/settlement'
+import type { SettlementDraft, SettlementLine, Settlement } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { useSession } from '../../../stores/session'
@@ -25,14 +25,14 @@ import { useCancelled } from './use-cancelled'
 import { useRunWords } from './use-run-words'
 
 interface CloseProps {
-  draft: Draft
+  draft: SettlementDraft
   before: readonly Settlement[]
   /** All dates as they are now. A supplement's own lines are only those that have changed. */
-  dates: readonly Line[]
+  dates: readonly SettlementLine[]
   eventIds: readonly string[]
   way: Settlement['paidBy'] | undefined
   onWay(way: Settlement['paidBy']): void
-  onClosed(draft: Draft): void
+  onClosed(draft: SettlementDraft): void
 }
 
 /** Closes a draft, once the manager has chosen how it is paid, and ticked that its figures are right. */

@@ -1,4 +1,4 @@
-import type { Draft, Settlement } from '#shared/drawers/settlement'
+import type { SettlementDraft, Settlement } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -14,7 +14,7 @@ import type { Closed } from './draft-sheet'
 import { Sheet } from './sheet'
 import { useRunWords } from './use-run-words'
 
-const titleOf = ({ number, supplement }: Draft) =>
+const titleOf = ({ number, supplement }: SettlementDraft) =>
   supplement > 0 ? text.supplement(number, supplement) : text.settlement(number)
 
 interface ListProps {

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { LastNumbers } from '#shared/drawers/last-numbers'
-import { type Draft, draftOf, hasNews, type Settlement } from '#shared/drawers/settlement'
+import type { LastDrawerNumbers } from '#shared/drawers/last-numbers'
+import { type SettlementDraft, draftOf, hasNews, type Settlement } from '#shared/drawers/settlement'
 import { statementIn, statementQuestion } from '#shared/drawers/statement'
 import { useTerminal } from '../../../stores/terminal'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -15,7 +15,7 @@ import { readTerms, type TypedTerms } from './typed-terms'
 /** What the venue has closed. */
 export interface Closed {
   settlements: readonly Settlement[]
-  last?: LastNumbers | undefined
+  last?: LastDrawerNumbers | undefined
   letterhead: readonly string[]
 }
 
@@ -25,7 +25,7 @@ interface DraftProps {
   before: readonly Settlement[]
   currency: string
   typed: TypedTerms
-  onClosed(draft: Draft): void
+  onClosed(draft: SettlementDraft): void
 }
 
 /** What closing these events on the typed terms would store, with the form that closes them. */

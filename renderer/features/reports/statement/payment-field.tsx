@@ -1,11 +1,11 @@
-import type { Draft, Settlement } from '#shared/drawers/settlement'
+import type { SettlementDraft, Settlement } from '#shared/drawers/settlement'
 import { statementText as text } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
 import { rowsOf, useReports } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
 
 interface PaymentProps {
-  draft: Draft
+  draft: SettlementDraft
   paidBy: Settlement['paidBy'] | undefined
   onPaidBy(paidBy: Settlement['paidBy']): void
 }

@@ -1,14 +1,14 @@
-import { type Sales, sumOf } from '#shared/drawers/settlement'
+import { type SettlementSales, sumOf } from '#shared/drawers/settlement'
 import { sum } from '#shared/orders/worth'
 
-type Price = Sales['prices'][number]
+type SettlementPrice = SettlementSales['prices'][number]
 
 /** A price of nothing, such as a carer's, is as free as a comp. */
-export const paidIn = ({ each, takings, sold }: Price) => (each === 0 && takings === 0 ? 0 : sold)
-export const freeIn = (price: Price) => price.comps + price.sold - paidIn(price)
+export const paidIn = ({ each, takings, sold }: SettlementPrice) => (each === 0 && takings === 0 ? 0 : sold)
+export const freeIn = (price: SettlementPrice) => price.comps + price.sold - paidIn(price)
 
 /** What became of the places. The comps are among the free ones. */
-export function placesIn({ prices, holds, capacity }: Sales) {
+export function placesIn({ prices, holds, capacity }: SettlementSales) {
   const [paid, free, held] = [sum(prices.map(paidIn)), sum(prices.map(freeIn)), sumOf(holds, 'places')]
   const unsold = Math.max(0, capacity - paid - free - held)
   return { capacity, paid, free, comps: sumOf(prices, 'comps'), held, unsold }

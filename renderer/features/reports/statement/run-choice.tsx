@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import { answersTo } from '#shared/base/folded'
-import type { Line } from '#shared/drawers/settlement'
+import type { SettlementLine } from '#shared/drawers/settlement'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
@@ -10,7 +10,7 @@ import { reveal } from '../../../ui/reveal'
 import { statementText } from '../../../ui/text/later'
 import { marked } from '../rules/choices'
 import { useTelling } from '../use-venue'
-import type { Run, Settled } from './runs'
+import type { SettlementRun, SettlementsByEvent } from './runs'
 import { promotersOf } from './sheet'
 import { startOf } from './tables'
 import { useCancelled } from './use-cancelled'
@@ -21,14 +21,14 @@ const text = statementText.choice
 const mostListed = 50
 
 interface Ticks {
-  settled: Settled
+  settled: SettlementsByEvent
   changed: ReadonlySet<number>
   chosen: readonly string[]
   onChosen(eventIds: readonly string[]): void
 }
 
 /** The productions, to be ticked. Each opens into its dates. A ticked one stays listed, whatever is typed. */
-export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Run[] }) {
+export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly SettlementRun[] }) {
   const runWords = useRunWords()
   const [typed, setTyped] = useState('')
   const found = runs.filter(({ lines }) =>
@@ -57,12 +57,12 @@ function RunRow({
   changed,
   chosen,
   onChosen,
-}: Ticks & { run: Run; words: string }) {
+}: Ticks & { run: SettlementRun; words: string }) {
   const [isOpen, setOpen] = useState(false)
   const told = useTelling()
   const { markOf } = useCancelled()
   const ticked = lines.filter(line => chosen.includes(line.eventId)).length
-  const without = (gone: readonly Line[]) => chosen.filter(id => gone.every(line => line.eventId !== id))
+  const without = (gone: readonly SettlementLine[]) => chosen.filter(id => gone.every(line => line.eventId !== id))
   const mark = (eventId = '') => {
     const own = settled.get(eventId)
     if (!own) return []

@@ -1,8 +1,8 @@
-import type { Line } from '#shared/drawers/settlement'
+import type { SettlementLine } from '#shared/drawers/settlement'
 import { dayAndYear, timeOfDay } from '../../../ui/dates'
 import { named } from '../../../ui/text'
 
-type Dated = Pick<Line, 'eventId' | 'event' | 'starts'>
+type SettlementDate = Pick<SettlementLine, 'eventId' | 'event' | 'starts'>
 
 /**
  * The productions of these dates, with the first and the last day. A production whose dates differ in name has its
@@ -10,7 +10,7 @@ type Dated = Pick<Line, 'eventId' | 'event' | 'starts'>
  * @param productionOf by a date's id
  */
 export function runInWords(
-  lines: readonly Dated[],
+  lines: readonly SettlementDate[],
   productionOf: ReadonlyMap<string, { name: string }>,
   timeZone: string,
 ): string {

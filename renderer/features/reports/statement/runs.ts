@@ -1,11 +1,11 @@
-import type { Line, Settlement } from '#shared/drawers/settlement'
+import type { SettlementLine, Settlement } from '#shared/drawers/settlement'
 
-export type Settled = ReadonlyMap<string, Pick<Settlement, 'number'>>
+export type SettlementsByEvent = ReadonlyMap<string, Pick<Settlement, 'number'>>
 
 /** A production with its dates in one currency, the earliest first. */
-export interface Run {
+export interface SettlementRun {
   productionId: string
-  lines: Line[]
+  lines: SettlementLine[]
   /** What a tick on the production chooses: its unsettled dates, or else those of a changed settlement, or else of its latest. */
   due: string[]
 }
@@ -17,19 +17,19 @@ export interface Run {
  * @param changed the numbers of the settlements that need a supplement
  */
 export function runsOf(
-  lines: readonly Line[],
+  lines: readonly SettlementLine[],
   events: readonly { eventId: string; productionId: string }[],
-  settled: Settled,
+  settled: SettlementsByEvent,
   now: number,
   changed: ReadonlySet<number>,
-): Run[] {
+): SettlementRun[] {
   const productions = new Map(events.map(event => [event.eventId, event.productionId]))
-  const grouped = new Map<string, Line[]>()
+  const grouped = new Map<string, SettlementLine[]>()
   for (const line of lines) {
     const productionId = productions.get(line.eventId) ?? line.eventId
     grouped.set(productionId, [...(grouped.get(productionId) ?? []), line])
   }
-  const numberOf = ({ eventId }: Line) => settled.get(eventId)?.number ?? Number.POSITIVE_INFINITY
+  const numberOf = ({ eventId }: SettlementLine) => settled.get(eventId)?.number ?? Number.POSITIVE_INFINITY
   return [...grouped]
     .map(([productionId, own]) => {
       const numbers = own.map(numberOf)
@@ -49,8 +49,8 @@ export function runsOf(
 }
 
 /** Names what typed terms belong to: the production, promoter and settlement of the date that was ticked first. */
-export function dealOf([first = '']: readonly string[], runs: readonly Run[], settled: Settled): string {
-  const isFirst = ({ eventId }: Line) => eventId === first
+export function dealOf([first = '']: readonly string[], runs: readonly SettlementRun[], settled: SettlementsByEvent): string {
+  const isFirst = ({ eventId }: SettlementLine) => eventId === first
   const run = runs.find(({ lines }) => lines.some(isFirst))
   return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])
 }
@@ -58,7 +58,7 @@ export function dealOf([first = '']: readonly string[], runs: readonly Run[], se
 /** A settlement with a guarantee that has other dates of the chosen productions. A run's guarantee must not be paid twice. */
 export const guaranteedBeside = <Own extends Pick<Settlement, 'guaranteeMinor'>>(
   chosen: readonly string[],
-  runs: readonly Run[],
+  runs: readonly SettlementRun[],
   settled: ReadonlyMap<string, Own>,
 ): Own | undefined =>
   runs

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { type Draft, type Line, mostSettled, scopeOf, settlementsByEvent } from '#shared/drawers/settlement'
+import { type SettlementDraft, type SettlementLine, mostSettled, scopeOf, settlementsByEvent } from '#shared/drawers/settlement'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { statementText as text } from '../../../ui/text/later'
@@ -16,13 +16,13 @@ import { blankTerms, type TypedTerms } from './typed-terms'
 interface SettlingProps {
   closed: Closed
   /** Every performance in the currency. */
-  lines: readonly Line[]
+  lines: readonly SettlementLine[]
   currency: string
   /** The numbers of the settlements that need a supplement. */
   changed: ReadonlySet<number>
   /** Nothing is drawn, but what was ticked and typed stays. */
   isHidden: boolean
-  onClosed(draft: Draft): void
+  onClosed(draft: SettlementDraft): void
   /** Stands under the statement. */
   children: ReactNode
 }
@@ -64,7 +64,7 @@ export function Settling({ closed, lines, currency, changed, isHidden, onClosed,
     setTicked(next)
     keep(before => before && { ...before, chosen: before.terms[dealOf(next, runs, settled)] && next })
   }
-  function close(draft: Draft) {
+  function close(draft: SettlementDraft) {
     setTicked(chosen)
     keep(before => ({ terms: { ...before?.terms, [deal]: undefined } }))
     onClosed(draft)

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import type { Line, Sales } from '#shared/drawers/settlement'
+import type { SettlementLine, SettlementSales } from '#shared/drawers/settlement'
 import { sum } from '#shared/orders/worth'
 import { Card } from '../../../ui/card'
 import { statementText } from '../../../ui/text/later'
 import { useTelling } from '../use-venue'
-import { Sums, type SumsProps } from './sums'
+import { Sums, type SettlementTotalsProps } from './sums'
 import { Dates, Prices } from './tables'
 import { useCancelled } from './use-cancelled'
 import { useRunWords } from './use-run-words'
@@ -12,13 +12,13 @@ import { useRunWords } from './use-run-words'
 const text = statementText.sheet
 const distinct = (names: readonly string[]) => [...new Set(names)]
 
-export const promotersOf = (lines: readonly Line[]) => distinct(lines.flatMap(line => line.presenter || []))
+export const promotersOf = (lines: readonly SettlementLine[]) => distinct(lines.flatMap(line => line.presenter || []))
 
-interface SheetProps extends SumsProps {
+interface SheetProps extends SettlementTotalsProps {
   venue: string
   letterhead: readonly string[]
   /** Settlements of releases up to 0.10.0 have none. */
-  sales: Sales | undefined
+  sales: SettlementSales | undefined
   /** Stands under the calculation. */
   children?: ReactNode
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { changedSettlements, type Draft, lineOf } from '#shared/drawers/settlement'
+import { changedSettlements, type SettlementDraft, lineOf } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { terminal } from '../../../transport'
@@ -35,13 +35,13 @@ export function StatementPage() {
   const stored = useRead(() => terminal.reports.settlements({}), `${page?.revision} ${asksPaper}`)
   const closed = stored.answer
   const isLocked = useIsLocked('settlement')
-  const [opened, setOpened] = useState<Draft>()
+  const [opened, setOpened] = useState<SettlementDraft>()
   const sheet = closed?.settlements.find(
     settlement => settlement.number === opened?.number && settlement.supplement === opened.supplement,
   )
   const lines = rowsOf(page, 'statement-dates').map(lineOf)
   const changed = changedSettlements(closed?.settlements ?? [], lines, page?.currency ?? '')
-  const onClosed = (draft: Draft) => {
+  const onClosed = (draft: SettlementDraft) => {
     setOpened(draft)
     again()
     void stored.run()

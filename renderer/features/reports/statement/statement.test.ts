@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { changedSettlements, draftOf, lineOf, type Settlement } from '#shared/drawers/settlement'
-import type { Terms } from '#shared/drawers/terms'
+import type { SettlementTerms } from '#shared/drawers/terms'
 import { isGuaranteePaid, stepsToDue } from './calculation'
 import { placesIn } from './places'
 import { runInWords } from './run-words'
@@ -12,7 +12,7 @@ const line = (eventId: string, net = 0) => lineOf([eventId, 'Cinderella', null, 
 
 function draft(typed: Partial<TypedTerms>, net: number, closed: Settlement[] = []) {
   const choice = { eventIds: ['a'], currency: 'EUR', now: [line('a', net)], cardMinor: 500_00 }
-  return draftOf(closed, choice, read(typed) as Terms) as Settlement
+  return draftOf(closed, choice, read(typed) as SettlementTerms) as Settlement
 }
 const said = (of: Settlement, before: Settlement[] = []) =>
   stepsToDue(of, before).map(([name, minor]) => `${name} = ${minor / 100}`)

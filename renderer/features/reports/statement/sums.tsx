@@ -1,12 +1,12 @@
-import type { Draft } from '#shared/drawers/settlement'
+import type { SettlementDraft } from '#shared/drawers/settlement'
 import { classes } from '../../../ui/classes'
 import { moneyText } from '../rules/value-text'
 import { stepsToDue, stepsToNet } from './calculation'
 
-export interface SumsProps {
-  of: Draft
+export interface SettlementTotalsProps {
+  of: SettlementDraft
   /** The settlement and the supplements that came before it. */
-  before: readonly Draft[]
+  before: readonly SettlementDraft[]
   /** The calculation ends at the net. */
   lacksTerms?: boolean
 }
@@ -17,7 +17,7 @@ const looks = {
 }
 
 /** The calculation, line by line. */
-export function Sums({ of, before, lacksTerms }: SumsProps) {
+export function Sums({ of, before, lacksTerms }: SettlementTotalsProps) {
   const steps = [...stepsToNet([...before, of]), ...(lacksTerms ? [] : stepsToDue(of, before))]
   return (
     <dl className="grid break-inside-avoid gap-1">

@@ -1,9 +1,9 @@
-import type { Line, Sales } from '#shared/drawers/settlement'
+import type { SettlementLine, SettlementSales } from '#shared/drawers/settlement'
 import { sum } from '#shared/orders/worth'
 import { dayAndYear, timeOfDay } from '../../../ui/dates'
 import { count, named } from '../../../ui/text'
 import { booksText, statementText } from '../../../ui/text/later'
-import { moneyText, type Telling, valueText } from '../rules/value-text'
+import { moneyText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { freeIn, paidIn, placesIn } from './places'
 import { useCancelled } from './use-cancelled'
 
@@ -11,16 +11,16 @@ const text = statementText.sheet
 const { headings } = booksText
 const figureLook = 'figures whitespace-nowrap py-0.5 pl-3 text-right align-top'
 
-interface SummedProps<Row> {
+interface TotalledTableProps<Row> {
   title: string
   rows: readonly Row[]
   nameOf(row: Row): string
   columns: [title: string, kind: 'count' | 'money', figureOf: (row: Row) => number][]
-  told: Telling
+  told: ValueFormatContext
 }
 
 /** A table as on paper: every row is drawn, and the totals stand once, at its end. */
-function Summed<Row>({ title, rows, nameOf, columns, told }: SummedProps<Row>) {
+function Summed<Row>({ title, rows, nameOf, columns, told }: TotalledTableProps<Row>) {
   const cells = (of: readonly Row[]) =>
     columns.map(([name, kind, figureOf]) => (
       <td key={name} className={figureLook}>
@@ -59,7 +59,7 @@ function Summed<Row>({ title, rows, nameOf, columns, told }: SummedProps<Row>) {
 }
 
 /** The sales by price, and what became of every place. */
-export function Prices({ sales, told }: { sales: Sales; told: Telling }) {
+export function Prices({ sales, told }: { sales: SettlementSales; told: ValueFormatContext }) {
   const { prices, holds } = sales
   const kinds = holds.map(hold => `${count(hold.places)} ${booksText.blockedFor[hold.heldFor] ?? hold.heldFor}`)
   return (
@@ -85,11 +85,11 @@ export function Prices({ sales, told }: { sales: Sales; told: Telling }) {
 }
 
 /** A performance's start. It always has its year, because the paper is kept. */
-export const startOf = ({ starts }: Line, { timeZone }: Telling) =>
+export const startOf = ({ starts }: SettlementLine, { timeZone }: ValueFormatContext) =>
   starts && `${dayAndYear(starts, timeZone)}, ${timeOfDay(starts, timeZone)}`
 
 /** A row for each performance. */
-export function Dates({ title, lines, told }: { title: string; lines: readonly Line[]; told: Telling }) {
+export function Dates({ title, lines, told }: { title: string; lines: readonly SettlementLine[]; told: ValueFormatContext }) {
   const { markOf } = useCancelled()
   return (
     <Summed

@@ -11,14 +11,14 @@ function problemOf(amount: string, currency: string) {
   return /^\D*[-−–]/.test(amount) ? text.negative : text.noAmount
 }
 
-interface FieldsProps {
+interface TermsFieldsProps {
   typed: TypedTerms
   currency: string
   onTyped(typed: TypedTerms): void
 }
 
 /** Share, guarantee, card commission and royalties. */
-export function TermsFields({ typed, currency, onTyped }: FieldsProps) {
+export function TermsFields({ typed, currency, onTyped }: TermsFieldsProps) {
   const field = (name: Exclude<keyof TypedTerms, 'costs'>) => ({
     label: text[name],
     value: typed[name],
@@ -45,7 +45,7 @@ export function TermsFields({ typed, currency, onTyped }: FieldsProps) {
 }
 
 /** A line for each cost. Typing in the last line adds another, and an emptied line counts for nothing. */
-export function CostFields({ typed, currency, onTyped, title }: FieldsProps & { title: string }) {
+export function CostFields({ typed, currency, onTyped, title }: TermsFieldsProps & { title: string }) {
   const used = typed.costs.slice(0, typed.costs.findLastIndex(cost => !isBlank(cost)) + 1)
   const lines = [...used, { what: '', amount: '' }].slice(0, mostCosts)
   const set = (n: number, cost: TypedCost) => onTyped({ ...typed, costs: lines.with(n, cost) })

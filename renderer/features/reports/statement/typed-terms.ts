@@ -1,4 +1,4 @@
-import { type Terms, terms } from '#shared/drawers/terms'
+import { type SettlementTerms, terms } from '#shared/drawers/terms'
 import { typedBasisPoints } from '../../../ui/typed-numbers'
 import { typedSum } from '../rules/typed-sum'
 
@@ -30,8 +30,8 @@ export const rateIn = (typed: string) => typedBasisPoints(typed.trim() || '0')
 export function readTerms(
   typed: TypedTerms,
   currency: string,
-  settled?: Terms,
-): Terms | 'missing' | 'unreadable' {
+  settled?: SettlementTerms,
+): SettlementTerms | 'missing' | 'unreadable' {
   const costs = typed.costs
     .filter(cost => !isBlank(cost))
     .map(({ what, amount }) => ({

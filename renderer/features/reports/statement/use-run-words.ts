@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import type { Line } from '#shared/drawers/settlement'
+import type { SettlementLine } from '#shared/drawers/settlement'
 import { useTimeZone } from '../../../stores/terminal'
 import { useChoices } from '../filter/use-choices'
 import { runInWords } from './run-words'
 
 /** `runInWords` with the venue's productions. */
-export function useRunWords(): (lines: readonly Line[]) => string {
+export function useRunWords(): (lines: readonly SettlementLine[]) => string {
   const { productions } = useChoices()
   const timeZone = useTimeZone()
   return useMemo(() => {

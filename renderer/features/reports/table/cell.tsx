@@ -3,12 +3,12 @@ import type { TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
-import { type Telling, valueText } from '../rules/value-text'
+import { type ValueFormatContext, valueText } from '../rules/value-text'
 
 export interface CellProps {
   column: TableColumn
   value: ReportValue
-  told: Telling
+  told: ValueFormatContext
   /** Where the whole row leads. */
   href: string | undefined
   /** Stands under a date, such as “Cancelled”. */

@@ -7,7 +7,7 @@ import { useVirtualRows } from '../../../ui/use-virtual-rows'
 import { useChoices } from '../filter/use-choices'
 import { marksIn } from '../rules/choices'
 import { isFigure, nameOf, type ReportRow } from '../rules/table'
-import { isFar, type Telling } from '../rules/value-text'
+import { isFar, type ValueFormatContext } from '../rules/value-text'
 import { Cell } from './cell'
 import { cellPadding } from './cell-look'
 import { SizingRow } from './sizing-row'
@@ -18,7 +18,7 @@ import { useSorted } from './use-sorted'
 export interface ReportTableProps {
   name: ReportName
   rows: readonly ReportRow[]
-  told: Telling
+  told: ValueFormatContext
   /** Where a row leads, as an address. */
   hrefOf?: ((row: ReportRow) => string | undefined) | undefined
 }

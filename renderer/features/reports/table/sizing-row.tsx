@@ -2,7 +2,7 @@ import { memo } from 'react'
 import type { TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import type { ReportRow } from '../rules/table'
-import { type Telling, valueText } from '../rules/value-text'
+import { type ValueFormatContext, valueText } from '../rules/value-text'
 import { cellPadding } from './cell-look'
 
 const sampledRows = 30
@@ -10,7 +10,7 @@ const sampledRows = 30
 const shortText = 16
 
 /** The first values of a column, its last and its longest. */
-function samplesOf({ at, kind }: TableColumn, rows: readonly ReportRow[], told: Telling): string[] {
+function samplesOf({ at, kind }: TableColumn, rows: readonly ReportRow[], told: ValueFormatContext): string[] {
   const lengthIn = (row: ReportRow) => String(row[at] ?? '').length
   const longest = rows.reduce((one, other) => (lengthIn(other) > lengthIn(one) ? other : one), [])
   return [...rows.slice(0, sampledRows), ...rows.slice(-1), longest].map(row =>
@@ -23,7 +23,7 @@ function samplesOf({ at, kind }: TableColumn, rows: readonly ReportRow[], told: 
  * Only long texts may break in it, so only their columns shrink in a small window.
  */
 export const SizingRow = memo(
-  (props: { columns: readonly TableColumn[]; rows: readonly ReportRow[]; told: Telling }) => (
+  (props: { columns: readonly TableColumn[]; rows: readonly ReportRow[]; told: ValueFormatContext }) => (
     <tr aria-hidden className="invisible print:hidden">
       {props.columns.map((column, place) => {
         const samples = samplesOf(column, props.rows, props.told)

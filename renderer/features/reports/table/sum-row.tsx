@@ -2,7 +2,7 @@ import type { TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
 import { isFigure, type ReportRow, sumOf } from '../rules/table'
-import { type Telling, valueText } from '../rules/value-text'
+import { type ValueFormatContext, valueText } from '../rules/value-text'
 import { cellPadding } from './cell-look'
 
 /** The totals, pinned below the rows. A table with a single row has none. */
@@ -13,7 +13,7 @@ export function SumRow({
 }: {
   columns: readonly TableColumn[]
   rows: readonly ReportRow[]
-  told: Telling
+  told: ValueFormatContext
 }) {
   if (rows.length < 2 || !columns.some(({ isSummed }) => isSummed)) return null
   return (

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
-import { type Column, Table, type TableProps } from '../../../ui/table'
+import { type DataTableColumn, Table, type TableProps } from '../../../ui/table'
 import { moneyText } from '../rules/value-text'
 
 /** A short table in a card. Without rows it shows only a sentence. */
@@ -30,7 +30,7 @@ export const moneyColumn = <Row,>(
   currency: string,
   minorOf: (row: Row) => number | undefined,
   look?: string,
-): Column<Row> => ({
+): DataTableColumn<Row> => ({
   id: title,
   title,
   align: 'end',

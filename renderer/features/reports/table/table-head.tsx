@@ -2,13 +2,13 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import { meaningOfColumn, type TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
-import { isFigure, type Order } from '../rules/table'
+import { isFigure, type SortOrder } from '../rules/table'
 import { cellPadding } from './cell-look'
 
 export interface TableHeadProps {
   columns: readonly TableColumn[]
-  order: Order | undefined
-  onOrder(order: Order): void
+  order: SortOrder | undefined
+  onOrder(order: SortOrder): void
 }
 
 /** The column headings. Each is a button that sorts by its column, the largest first. */

@@ -9,14 +9,14 @@ import {
 import { typedCount } from '../../../ui/number-field'
 import { amountText } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 
 const say = seasonsText.form.problems
 
 /** A price that the form has a field for. Without `singlesMinor`, the package has it, but not all its dates do. */
-export type Offered = Omit<PackagePrice, 'priceMinor'> & { singlesMinor?: number }
+export type OfferedPackagePrice = Omit<PackagePrice, 'priceMinor'> & { singlesMinor?: number }
 
-export const fieldOf = ({ zone, priceType }: Offered) => `price.${priceType}.${zone.toLowerCase()}`
+export const fieldOf = ({ zone, priceType }: OfferedPackagePrice) => `price.${priceType}.${zone.toLowerCase()}`
 
 /** A package as it is typed. `prices` go by `fieldOf`. */
 export const draftOf = (pack: Package | undefined) => ({
@@ -29,17 +29,17 @@ export const draftOf = (pack: Package | undefined) => ({
     pack?.prices.map(price => [fieldOf(price), amountText(price.priceMinor, pack.currency)]) ?? [],
   ),
 })
-export type Draft = ReturnType<typeof draftOf>
+export type PackageDraft = ReturnType<typeof draftOf>
 
 /** The terms that a draft says, and what is wrong with it. @param currencies those of its dates */
 export function readDraft(
-  draft: Draft,
-  offered: readonly Offered[],
+  draft: PackageDraft,
+  offered: readonly OfferedPackagePrice[],
   currencies: readonly string[],
-): { terms: PackageTerms; problems: Problems } {
+): { terms: PackageTerms; problems: FormProblems } {
   const { eventIds, follows, isOnSale } = draft
   const [currency = '', other] = new Set(currencies)
-  const problems: Problems = {}
+  const problems: FormProblems = {}
   const name = draft.name.trim()
   if (!packageTerms.shape.name.safeParse(name).success) problems.name = say.name
   const isChosen = draft.choose.trim() !== ''

@@ -25,7 +25,7 @@ import { BackLink } from '../../settings/parts/back-link'
 import { useVenueCurrency } from '../../settings/parts/use-venue-currency'
 import { dateName } from '../words'
 import { DateChoice } from './date-choice'
-import { type Draft, draftOf, fieldOf, type Offered, readDraft } from './draft'
+import { type PackageDraft, draftOf, fieldOf, type OfferedPackagePrice, readDraft } from './draft'
 import { packagePath, packagesPath } from './paths'
 
 const text = { ...seasonsText.packages, ...seasonsText.form }
@@ -44,14 +44,14 @@ export function PackageForm({
   const [packageId] = useState(() => pack?.packageId ?? newId())
   const byId = useEvents(state => state.byId)
   const venueCurrency = useVenueCurrency()
-  const currenciesOf = ({ eventIds }: Draft) =>
+  const currenciesOf = ({ eventIds }: PackageDraft) =>
     eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? venueCurrency)
   // The prices on offer follow from the draft, and the form checks the draft before they are known.
-  const lastOffered = useRef<Offered[]>([])
-  const read = (typed: Draft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
+  const lastOffered = useRef<OfferedPackagePrice[]>([])
+  const read = (typed: PackageDraft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
   const isTaken = (name: string) =>
     packages.some(other => other.packageId !== packageId && isSameName(other.name, name.trim()))
-  const { draft, set, field, problems, submit, action } = useForm<Draft, void>({
+  const { draft, set, field, problems, submit, action } = useForm<PackageDraft, void>({
     blank: () => draftOf(pack),
     keptAs: `package ${pack?.packageId}`,
     problemsOf: typed => ({
@@ -75,8 +75,8 @@ export function PackageForm({
     async () => (eventIds.length > 0 ? terminal.seasons.zones({ eventIds }) : undefined),
     eventIds.join(),
   )
-  const isLeftOver = (price: Offered) => !common.answer?.prices.some(candidate => fieldOf(candidate) === fieldOf(price))
-  const offered: Offered[] = [
+  const isLeftOver = (price: OfferedPackagePrice) => !common.answer?.prices.some(candidate => fieldOf(candidate) === fieldOf(price))
+  const offered: OfferedPackagePrice[] = [
     ...new Map(
       [...(common.answer?.prices ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(price => [
         fieldOf(price),
@@ -87,7 +87,7 @@ export function PackageForm({
   lastOffered.current = offered
   const [currency = venueCurrency] = currenciesOf(draft)
   const share = Math.min(1, (typedCount(draft.choose) || eventIds.length) / eventIds.length)
-  const singlesOf = ({ singlesMinor = 0 }: Offered) => Math.round(singlesMinor * share)
+  const singlesOf = ({ singlesMinor = 0 }: OfferedPackagePrice) => Math.round(singlesMinor * share)
   const oddDates = (common.answer?.odd ?? [])
     .flatMap(eventId => byId.get(eventId) ?? [])
     .map(date => dateName(date, timeZoneNow()))

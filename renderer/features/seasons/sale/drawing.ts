@@ -9,8 +9,8 @@ export const seatLooks = {
   all: 'border-ink',
   chosen: 'border-transparent bg-seat-ours',
 }
-export type SeatLook = keyof typeof seatLooks
-const groups = Object.keys(seatLooks) as SeatLook[]
+export type SeasonSeatStyle = keyof typeof seatLooks
+const groups = Object.keys(seatLooks) as SeasonSeatStyle[]
 
 /** The counter's marks for special seats. */
 export const kindMarks = {
@@ -19,7 +19,7 @@ export const kindMarks = {
   'restricted-view': { sign: '/', draw: slash, size: 0.3 },
 }
 
-export function seasonDrawing(looks: readonly SeatLook[]): SeatDrawing {
+export function seasonDrawing(looks: readonly SeasonSeatStyle[]): SeatDrawing {
   return {
     groupCount: groups.length,
     grouping: () => index => groups.indexOf(looks[index] ?? 'none'),

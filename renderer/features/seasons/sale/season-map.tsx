@@ -7,7 +7,7 @@ import { counterText } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { seatName } from '../../reports/seats/describe'
 import { SalesMap } from '../../reports/seats/sales-map'
-import { kindMarks, type SeatLook, seasonDrawing, seatLooks } from './drawing'
+import { kindMarks, type SeasonSeatStyle, seasonDrawing, seatLooks } from './drawing'
 import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
@@ -25,7 +25,7 @@ export function SeasonMap({
   const grid = useMemo(() => gridIndexOf(plan), [plan])
   const placeOf = (index: number) => ({ areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 })
   const looks = useMemo(() => {
-    const all = Array.from({ length: plan.count }, (_, index): SeatLook => {
+    const all = Array.from({ length: plan.count }, (_, index): SeasonSeatStyle => {
       const state = areas[areaOf(plan, index).areaId]?.[plan.slot[index] ?? 0]
       return state === seatStates.all ? 'all' : state === seatStates.most ? 'most' : 'none'
     })
@@ -65,7 +65,7 @@ export function SeasonMap({
         {Object.entries(seatLooks).map(([look, classes]) => (
           <li key={look} className="flex items-center gap-1.5">
             <span aria-hidden className={`size-3 rounded-[3px] border ${classes}`} />
-            {text.seats[look as SeatLook]}
+            {text.seats[look as SeasonSeatStyle]}
           </li>
         ))}
         {Object.entries(kindMarks).map(([kind, { sign }]) => (

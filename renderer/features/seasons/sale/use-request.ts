@@ -10,14 +10,14 @@ import { useRead } from '../../../ui/use-latest'
 
 const text = seasonsText.sale
 
-type Choice = Pick<SeasonRequest, 'eventIds' | 'zone' | 'at'>
+type SeasonChoice = Pick<SeasonRequest, 'eventIds' | 'zone' | 'at'>
 
 /** What the guest wants of a package, with the seats and the map that the till finds for it. They follow other sales. */
 export function useRequest(pack: Package) {
   const { packageId } = pack
   // The people, and what was chosen of each package, stay while the guest asks about another one.
   const [priceTypes, setPeople] = useState<string[]>([])
-  const [choices, setChoices] = useState<Record<string, Choice>>({})
+  const [choices, setChoices] = useState<Record<string, SeasonChoice>>({})
   const choice = choices[packageId] ?? { eventIds: pack.choose ? [] : pack.eventIds }
   /** Why the last key or click has changed nothing. */
   const [refused, refuse] = useState<string>()
@@ -42,7 +42,7 @@ export function useRequest(pack: Package) {
     asked + placesLeft,
   )
   const failed = [map.state, proposal.state].find(({ status }) => status === 'failed')
-  function change(changed: Partial<Choice>) {
+  function change(changed: Partial<SeasonChoice>) {
     refuse(undefined)
     setChoices(before => ({ ...before, [packageId]: { ...choice, ...before[packageId], ...changed } }))
   }

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import { basketActs, notify, useTill } from '../../../sale/page-till'
 import { type Bill, isNumbered, seasonsInWords } from '../../../sale/rules/bill'
-import type { OpenBasket } from '../../../stores/baskets'
+import type { DisplayedBasket } from '../../../stores/baskets'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { CountdownRing, formatCountdown, useCountdown } from '../../../ui/countdown'
@@ -13,7 +13,7 @@ import { keyOf } from '../keys/keys'
 import { letGo } from '../letting-go'
 
 /** How many tickets, and how long they are held. */
-export function BasketHead({ bill, basket }: { bill: Bill; basket: OpenBasket | undefined }) {
+export function BasketHead({ bill, basket }: { bill: Bill; basket: DisplayedBasket | undefined }) {
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
     <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">
@@ -46,7 +46,7 @@ const fullRingMs = 10 * 60_000
 const soonMs = 120_000
 const nowMs = 30_000
 
-function HoldRing({ basket }: { basket: OpenBasket }) {
+function HoldRing({ basket }: { basket: DisplayedBasket }) {
   const leftMs = useCountdown(basket.deadlineAt)
   const isNow = leftMs < nowMs
   return (

@@ -1,11 +1,11 @@
-import { addsGoods, type Tool, useBasketTool } from '../../../sale/basket-tool'
+import { addsGoods, type BasketTool, useBasketTool } from '../../../sale/basket-tool'
 import { currentBill, useExchange, useTill } from '../../../sale/page-till'
 import { isTillInUse } from '../../../sale/till-store'
 import { sellingNow } from '../../../stores/use-selling'
 import { showPanel, useTender } from '../tender/tender-store'
 
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
-export function toggleTool(tool: Tool): void {
+export function toggleTool(tool: BasketTool): void {
   const isOpen = useBasketTool.getState().tool === tool
   const { ticketCount, itemCount, exchange } = currentBill()
   const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'

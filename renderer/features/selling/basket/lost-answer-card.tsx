@@ -1,15 +1,15 @@
 import { CircleAlert, Clock } from 'lucide-react'
 import { payments } from '../../../sale/page-till'
-import type { Attempt, Sale } from '../../../sale/payment/sale'
+import type { PaymentAttempt, CurrentSale } from '../../../sale/payment/sale'
 import { Button } from '../../../ui/button'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { sellAgain } from '../acts'
 import { LostCard, Questions } from './lost-card'
 
-type LostSale = Sale & { step: 'checking' | 'not-sold' }
+type UnconfirmedSale = CurrentSale & { step: 'checking' | 'not-sold' }
 
 /** A sale whose answer was lost: what is known, what is being done, and the one thing to do about the money. */
-export function LostAnswerCard({ sale, canSellAgain }: { sale: LostSale; canSellAgain: boolean }) {
+export function LostAnswerCard({ sale, canSellAgain }: { sale: UnconfirmedSale; canSellAgain: boolean }) {
   return (
     <div className="shrink-0 p-3">
       {sale.step === 'checking' ? (
@@ -21,7 +21,7 @@ export function LostAnswerCard({ sale, canSellAgain }: { sale: LostSale; canSell
   )
 }
 
-function Checking({ attempt }: { attempt: Attempt }) {
+function Checking({ attempt }: { attempt: PaymentAttempt }) {
   return (
     <LostCard
       tone="warn"
@@ -43,7 +43,7 @@ function Checking({ attempt }: { attempt: Attempt }) {
   )
 }
 
-function NotSold({ attempt, canSellAgain }: { attempt: Attempt; canSellAgain: boolean }) {
+function NotSold({ attempt, canSellAgain }: { attempt: PaymentAttempt; canSellAgain: boolean }) {
   // Only a cash sale can be retried directly: a part meant for a card must not be booked as cash.
   const isCash = attempt.way === 'cash'
   return (
@@ -74,7 +74,7 @@ function NotSold({ attempt, canSellAgain }: { attempt: Attempt; canSellAgain: bo
   )
 }
 
-function Attempted({ attempt }: { attempt: Attempt }) {
+function Attempted({ attempt }: { attempt: PaymentAttempt }) {
   return (
     <p className="flex justify-between gap-3 border-line border-b px-3 py-2 font-semibold">
       <span className="truncate">{attempt.label}</span>

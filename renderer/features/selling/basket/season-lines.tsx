@@ -20,7 +20,7 @@ const namedDates = 6
 export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency: string }) {
   const tickets = seasonTicketsIn(lines)
   const timeZone = useTimeZone()
-  const headingOf = (dates: Dates) =>
+  const headingOf = (dates: SeasonTicketLines) =>
     `${seasonNameOf(dates[0])} · ${dates.length > namedDates ? seasonsText.fixed(dates.length) : dates.map(date => shortDay(date.eventStart, timeZone)).join(', ')}`
   const packages = [...new Set(tickets.map(headingOf))].map(heading => (
     <div key={heading}>
@@ -44,9 +44,9 @@ export function SeasonLines({ lines, currency }: { lines: TicketLine[]; currency
   )
 }
 
-type Dates = [TicketLine, ...TicketLine[]]
+type SeasonTicketLines = [TicketLine, ...TicketLine[]]
 
-function SeasonLine({ dates, currency }: { dates: Dates; currency: string }) {
+function SeasonLine({ dates, currency }: { dates: SeasonTicketLines; currency: string }) {
   const timeZone = useTimeZone()
   const usual = usualSeatOf(dates) ?? dates[0]
   const isChosen = useDesk(({ line }) => line !== undefined && dates.some(date => isSamePlace(date, line)))

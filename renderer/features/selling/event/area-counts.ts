@@ -1,7 +1,7 @@
 import type { InventoryArea } from '#shared/events/contract'
 import type { TicketType } from '#shared/events/event'
 import { type SlotState, slotState } from '#shared/selling/occupancy'
-import type { Plan } from '../../../seat-plan/plan'
+import type { SeatPlan } from '../../../seat-plan/plan'
 
 type Counts = Readonly<Partial<Record<string, number>>>
 
@@ -26,7 +26,7 @@ export function placesIn(areas: readonly Pick<InventoryArea, 'states'>[], ...sta
 }
 
 /** Returns a function that counts the free places which one of these ticket types sells. */
-export function leftCounter(plan: Plan, types: readonly TicketType[]) {
+export function leftCounter(plan: SeatPlan, types: readonly TicketType[]) {
   const zones = types.flatMap(({ sells }) => (sells.by === 'zones' ? sells.zones : []))
   const wholeAreas = types.flatMap(({ sells }) => (sells.by === 'area' ? sells.areaId : []))
   const isUnsold = plan.zones.map(zone => !zones.includes(zone))

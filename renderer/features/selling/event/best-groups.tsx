@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { bestGroups } from '#shared/selling/best-available'
-import type { Offer } from '../../../sale/rules/offers'
+import type { TicketOffer } from '../../../sale/rules/offers'
 import { mostAtOnce } from '../../../sale/rules/picks'
 import { seatedParts } from '../../../sale/rules/seat-parts'
 import { useInventory } from '../../../stores/inventory'
@@ -17,7 +17,7 @@ const groupsOffered = 3
 const mostWheelchairs = 8
 
 /** The best groups of a price zone, with the reasons for each; one click holds it. */
-export function BestGroups({ chosen, onTaken }: { chosen: Offer; onTaken: () => void }) {
+export function BestGroups({ chosen, onTaken }: { chosen: TicketOffer; onTaken: () => void }) {
   const inventory = useInventory(state => (state.status === 'shown' ? state.inventory : undefined))
   const own = useDesk(state => state.group)
   const [size, setSize] = useState(() => Math.max(2, groupSize()))

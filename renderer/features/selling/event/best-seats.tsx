@@ -8,12 +8,12 @@ import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
 import { Kbd } from '../../../ui/kbd'
 import { counterText } from '../../../ui/text'
-import type { Choice } from '../choice'
+import type { EventSelection } from '../choice'
 import { keyOf } from '../keys/keys'
 import { BestGroups } from './best-groups'
 
 /** Offers the best groups of the chosen price zone, with the reasons for each; one click holds it. */
-export function BestSeats({ choice }: { choice: Choice<InventoryFacts> }) {
+export function BestSeats({ choice }: { choice: EventSelection<InventoryFacts> }) {
   const [isOpen, setOpen] = useState(false)
   const canSell = useSelling().is === 'possible'
   const saleIsOpen = useTill(state => state.sale.step === 'open')

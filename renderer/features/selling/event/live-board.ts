@@ -4,10 +4,10 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { slotState } from '#shared/selling/occupancy'
 import { exchangeInForce } from '../../../sale/exchange/exchange-store'
 import { currentBasket, useExchange, useTill } from '../../../sale/page-till'
-import type { Offer } from '../../../sale/rules/offers'
+import type { TicketOffer } from '../../../sale/rules/offers'
 import type { PlaceId } from '../../../sale/rules/places'
 import type { Board } from '../../../seat-map/occupancy/board'
-import type { AreaPlace, MapView } from '../../../seat-map/occupancy/looks'
+import type { AreaPlace, OccupancyView } from '../../../seat-map/occupancy/looks'
 import { useBaskets } from '../../../stores/baskets'
 import { useInventory } from '../../../stores/inventory'
 import { useTerminal } from '../../../stores/terminal'
@@ -17,7 +17,7 @@ import { followOverdue, useOverdue } from './overdue'
  * Keeps `board` up to date with the venue, overlaid with the seats that this page holds, requests or awaits. Subscribes
  * to the stores directly, so a change goes from the feed to the canvas without React.
  */
-export function useLiveBoard(board: Board, eventId: string, offers: readonly Offer[]): void {
+export function useLiveBoard(board: Board, eventId: string, offers: readonly TicketOffer[]): void {
   const zonesOnSale = useMemo(
     () =>
       new Set(
@@ -51,7 +51,7 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
 }
 
 /** What the board is to show now; undefined when another venue is on the screen already. */
-function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | undefined {
+function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): OccupancyView | undefined {
   const state = useInventory.getState()
   if (state.status !== 'shown' || state.eventId !== eventId) return undefined
   const { areas, holdRules } = state.inventory

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useRef } from 'react'
 import { placesAvailability } from '../../../sale/rules/availability'
-import { type Offer, priceFor } from '../../../sale/rules/offers'
+import { type TicketOffer, priceFor } from '../../../sale/rules/offers'
 import type { Board } from '../../../seat-map/occupancy/board'
 import { toggleFilter } from '../../../seat-map/occupancy/filter'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
@@ -10,7 +10,7 @@ import { classes } from '../../../ui/classes'
 import { LiveText } from '../../../ui/live-text'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText, formatMoney, named } from '../../../ui/text'
-import type { Choice } from '../choice'
+import type { EventSelection } from '../choice'
 import { useDesk } from '../desk'
 import type { SeatOffer } from './seat-offers'
 import { usePlacesOf } from './use-places-of'
@@ -28,13 +28,13 @@ const swatches = [
   'bg-zone-h border-zone-h-line',
 ]
 
-interface Places {
+interface OfferAvailability {
   capacity: number
   left: number
 }
 
 export interface OfferChipsProps {
-  choice: Choice<InventoryFacts>
+  choice: EventSelection<InventoryFacts>
   board: Board
   /** In the order of their colours. */
   seatOffers: readonly SeatOffer[]
@@ -69,14 +69,14 @@ export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
 
 /** The chip for an offer of numbered seats. */
 function SeatsChip(props: {
-  choice: Choice<InventoryFacts>
+  choice: EventSelection<InventoryFacts>
   board: Board
-  offer: Offer
+  offer: TicketOffer
   swatch: string | undefined
   zones: readonly string[]
 }) {
   const { board, zones, ...own } = props
-  const now = useCallback((): Places => {
+  const now = useCallback((): OfferAvailability => {
     const all = zones.flatMap(zone => board.zones[board.plan.zones.indexOf(zone)] ?? [])
     const sum = (of: 'capacity' | 'left') => all.reduce((total, places) => total + places[of], 0)
     return { capacity: sum('capacity'), left: sum('left') }
@@ -98,7 +98,7 @@ function SeatsChip(props: {
 }
 
 /** The chip for an offer of unnumbered places in a seated venue. */
-function PlacesChip({ choice, offer }: { choice: Choice<InventoryFacts>; offer: Offer }) {
+function PlacesChip({ choice, offer }: { choice: EventSelection<InventoryFacts>; offer: TicketOffer }) {
   const places = usePlacesOf(offer.type)
   if (!places) return null
   const left = counterText.left(places.left)
@@ -113,8 +113,8 @@ function OfferChip({
   left,
   zones,
 }: {
-  choice: Choice<InventoryFacts>
-  offer: Offer
+  choice: EventSelection<InventoryFacts>
+  offer: TicketOffer
   swatch?: string | undefined
   standing: ReturnType<typeof placesAvailability>
   /** How many places are left, in words. */

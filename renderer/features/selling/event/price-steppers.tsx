@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
 import { useId } from 'react'
 import { useCurrentBasket, useTill } from '../../../sale/page-till'
-import type { Offer } from '../../../sale/rules/offers'
+import type { TicketOffer } from '../../../sale/rules/offers'
 import { sameKind } from '../../../sale/rules/picks'
 import type { InventoryFacts } from '../../../stores/inventory'
 import { useSelling } from '../../../stores/use-selling'
@@ -20,7 +20,7 @@ export function PriceSteppers({
   left,
 }: {
   inventory: InventoryFacts
-  offer: Offer
+  offer: TicketOffer
   left: number
 }) {
   const { eventId, currency } = inventory.event

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Offer } from '../../../sale/rules/offers'
+import type { TicketOffer } from '../../../sale/rules/offers'
 import { seatOffersOf } from './seat-offers'
 
-const offer = (type: string, zones: string[]): Offer => ({
+const offer = (type: string, zones: string[]): TicketOffer => ({
   type: {
     eventId: 'suites',
     type,

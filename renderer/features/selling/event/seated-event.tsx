@@ -11,7 +11,7 @@ import { canChange, toggleSeat } from '../acts'
 import { useChoice } from '../choice'
 import { behindKeys } from '../keys/in-turn'
 import { askAboutBlocked } from '../seat-map/blocked-seats'
-import type { Chosen } from '../seat-map/choosing'
+import type { ChosenSeats } from '../seat-map/choosing'
 import { describeSeat } from '../seat-map/describe'
 import { endInWords } from '../seat-map/hold-end'
 import { SeatMap } from '../seat-map/seat-map'
@@ -73,7 +73,7 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
         zoneColours={zoneColours}
         describe={describe}
         onToggle={toggle}
-        onTake={(chosen: Chosen) => behindKeys(() => takeSeats(event.eventId, plan, chosen))}
+        onTake={(chosen: ChosenSeats) => behindKeys(() => takeSeats(event.eventId, plan, chosen))}
         hasUnknown={isChecking}
       />
     </>

@@ -1,6 +1,6 @@
 import type { TicketType } from '#shared/events/event'
 import { fullness, placesAvailability } from '../../../sale/rules/availability'
-import type { Offer } from '../../../sale/rules/offers'
+import type { TicketOffer } from '../../../sale/rules/offers'
 import type { InventoryFacts } from '../../../stores/inventory'
 import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
@@ -18,7 +18,7 @@ const pricesShown = 3
 
 export interface TicketTypeCardProps {
   inventory: InventoryFacts
-  offer: Offer
+  offer: TicketOffer
   isChosen: boolean
 }
 
@@ -106,7 +106,7 @@ function Prices({ type, currency }: { type: TicketType; currency: string }) {
 }
 
 /** A ticket type that is not on sale, with the reason. */
-function ClosedCard({ offer: { type, whyNot }, isChosen }: { offer: Offer; isChosen: boolean }) {
+function ClosedCard({ offer: { type, whyNot }, isChosen }: { offer: TicketOffer; isChosen: boolean }) {
   const timeZone = useTimeZone()
   const at = (instant: string) => [shortDay(instant, timeZone), timeOfDay(instant, timeZone)] as const
   return (

@@ -1,6 +1,6 @@
 import { productionOf } from '#shared/events/production-of'
 
-interface Listed {
+interface BegunEventCandidate {
   eventId: string
   productionId?: string | undefined
   start: string
@@ -10,16 +10,16 @@ interface Listed {
 }
 
 /** Whether a customer who buys at `nowMs` is late. For an event with an end (a festival), only the end counts. */
-export const hasBegun = ({ start, end = start }: Pick<Listed, 'start' | 'end'>, nowMs: number): boolean =>
+export const hasBegun = ({ start, end = start }: Pick<BegunEventCandidate, 'start' | 'end'>, nowMs: number): boolean =>
   Date.parse(end) <= nowMs
 
 /**
  * The event to offer instead of one that has begun: the same show's next performance, else the next event. It must be
  * on sale and have places left. `events` are sorted by start.
  */
-export function nextInstead<E extends Listed>(
+export function nextInstead<E extends BegunEventCandidate>(
   events: readonly E[],
-  begun: Pick<Listed, 'eventId' | 'productionId'>,
+  begun: Pick<BegunEventCandidate, 'eventId' | 'productionId'>,
   nowMs: number,
 ): E | undefined {
   const open = events.filter(

@@ -1,5 +1,5 @@
 /** The event fields that the rule reads. */
-interface Listed {
+interface FrontEventCandidate {
   start: string
   status: string
   left: number
@@ -12,7 +12,7 @@ const lateComersMs = 30 * 60_000
  * The event to open by default: the first on sale with places left whose start is less than `lateComersMs` in the past,
  * if any. `events` are sorted by start.
  */
-export function eventInFront<E extends Listed>(events: readonly E[], nowMs: number): E | undefined {
+export function eventInFront<E extends FrontEventCandidate>(events: readonly E[], nowMs: number): E | undefined {
   return events.find(
     ({ start, status, left }) => status === 'on-sale' && left > 0 && Date.parse(start) + lateComersMs > nowMs,
   )

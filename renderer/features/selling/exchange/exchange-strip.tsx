@@ -1,5 +1,5 @@
 import { ArrowLeftRight } from 'lucide-react'
-import { type Exchange, mayLeave } from '../../../sale/exchange/exchange-store'
+import { type ExchangeInProgress, mayLeave } from '../../../sale/exchange/exchange-store'
 import { useBill, useExchange } from '../../../sale/page-till'
 import { Button } from '../../../ui/button'
 import { useHelpTopic } from '../../../ui/help-topic'
@@ -19,7 +19,7 @@ export function ExchangeStrip() {
   return exchange ? <Strip exchange={exchange} /> : null
 }
 
-function Strip({ exchange }: { exchange: Exchange }) {
+function Strip({ exchange }: { exchange: ExchangeInProgress }) {
   const { places, number, stands, isReserved } = exchange
   const isWaiting = stands.is === 'waiting'
   const { ticketCount } = useBill()

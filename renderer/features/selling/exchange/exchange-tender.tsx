@@ -1,7 +1,7 @@
 import { CreditCard } from 'lucide-react'
-import type { Exchange, Settlement } from '../../../sale/exchange/exchange-store'
+import type { ExchangeInProgress, ExchangeSettlement } from '../../../sale/exchange/exchange-store'
 import { exchanging, useExchange } from '../../../sale/page-till'
-import type { DeviceWord } from '../../../sale/payment/card-device'
+import type { DeviceResult } from '../../../sale/payment/card-device'
 import type { Bill } from '../../../sale/rules/bill'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -76,7 +76,7 @@ export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string 
   )
 }
 
-const cardMoney = ({ payments }: Settlement, currency: string) => {
+const cardMoney = ({ payments }: ExchangeSettlement, currency: string) => {
   const card = payments.find(({ method }) => method === 'card')
   return formatMoney(card?.amountMinor ?? 0, currency)
 }
@@ -86,12 +86,12 @@ function AtDevice({
   settlement,
   currency,
 }: {
-  exchange: Exchange
-  settlement: Settlement
+  exchange: ExchangeInProgress
+  settlement: ExchangeSettlement
   currency: string
 }) {
   const kind = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
-  const answer = (word: DeviceWord) => {
+  const answer = (word: DeviceResult) => {
     if (word.says === 'nothing') exchanging.unanswered()
     else if (word.says === 'declined') void exchanging.notCharged()
     else {
@@ -118,7 +118,7 @@ function AtDevice({
   )
 }
 
-function Declined({ exchange, bill: { totalMinor, currency = '' } }: { exchange: Exchange; bill: Bill }) {
+function Declined({ exchange, bill: { totalMinor, currency = '' } }: { exchange: ExchangeInProgress; bill: Bill }) {
   const parts = useTender(state => state.parts)
   const cardMinor = dueMinor(parts, totalMinor)
   const card = {
@@ -144,7 +144,7 @@ function Declined({ exchange, bill: { totalMinor, currency = '' } }: { exchange:
 }
 
 /** The card was charged but the exchange was refused. Keeps the charge on the screen until it is resolved. */
-function Charged({ settlement, currency }: { settlement: Settlement; currency: string }) {
+function Charged({ settlement, currency }: { settlement: ExchangeSettlement; currency: string }) {
   const { card, keys } = exchangeText
   const again = () => void exchanging.charged()
   useOwnKeys({ Enter: again }, true)

@@ -1,6 +1,6 @@
 import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
 import { type FormEvent, useEffect, useState } from 'react'
-import type { Exchange } from '../../../sale/exchange/exchange-store'
+import type { ExchangeInProgress } from '../../../sale/exchange/exchange-store'
 import { notify, useNotice, useTill } from '../../../sale/page-till'
 import type { Bill } from '../../../sale/rules/bill'
 import { useSelling } from '../../../stores/use-selling'
@@ -17,7 +17,7 @@ import { wayBackOf } from './words'
 const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
 /** The tender of an exchange for which the customer pays nothing, or gets money back. */
-export function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
+export function GivesBack({ exchange, bill }: { exchange: ExchangeInProgress; bill: Bill }) {
   const isFree = useTill(state => state.sale.step === 'open')
   const isHolding = useTill(state => state.underWay > 0)
   // A notice's offer has priority for Enter.

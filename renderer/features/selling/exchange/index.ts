@@ -1,6 +1,6 @@
 import { navigate } from 'wouter/use-hash-location'
 import { wasPaidElsewhere } from '#shared/orders/elsewhere'
-import { type Exchange, exchangeInForce, type Settlement } from '../../../sale/exchange/exchange-store'
+import { type ExchangeInProgress, exchangeInForce, type ExchangeSettlement } from '../../../sale/exchange/exchange-store'
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../sale/page-till'
 import { stillWanted } from '../../../sale/rules/exchange-bill'
 import { inCash } from '../../../stores/terminal'
@@ -11,10 +11,10 @@ import { clearDigits } from '../desk'
 import { checkTerms } from '../prices/terms-met'
 
 /** The exchange that this counter works on at this moment. */
-export const exchangeNow = (): Exchange | undefined => exchangeInForce(useExchange.getState())
+export const exchangeNow = (): ExchangeInProgress | undefined => exchangeInForce(useExchange.getState())
 
 /** The same as a hook. */
-export const useExchangeNow = (): Exchange | undefined => useExchange(exchangeInForce)
+export const useExchangeNow = (): ExchangeInProgress | undefined => useExchange(exchangeInForce)
 
 /** Asks once before exchanging for fewer tickets: a slip of the finger would lose a customer's seat. */
 function isMeant(again: () => void): boolean {
@@ -31,7 +31,7 @@ function isMeant(again: () => void): boolean {
 }
 
 /** Makes the exchange with the given payments or refund method. */
-export function settleExchange(settlement: Partial<Settlement>, isSure = false): void {
+export function settleExchange(settlement: Partial<ExchangeSettlement>, isSure = false): void {
   const exchange = exchangeNow()
   if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return

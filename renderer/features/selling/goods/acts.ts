@@ -4,7 +4,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { isOddKeptChange } from '#shared/drawers/plausible'
 import { currentBill, notify, useTill } from '../../../sale/page-till'
 import type { Bill } from '../../../sale/rules/bill'
-import type { Piece } from '../../../sale/rules/goods'
+import type { GoodsItem } from '../../../sale/rules/goods'
 import { noticeOf } from '../../../sale/rules/notices'
 import { useTerminal } from '../../../stores/terminal'
 import { confirmIfNeeded } from '../../../ui/confirm-prompt'
@@ -14,7 +14,7 @@ import { closeTool, toggleTool } from '../basket/basket-tool'
 import { clearDigits, useDesk } from '../desk'
 
 /** Adds an article, as many times as the digits say that were typed before anything else was chosen. */
-export function addArticle(article: Omit<Piece, 'kind'>): void {
+export function addArticle(article: Omit<GoodsItem, 'kind'>): void {
   const { typed } = useDesk.getState()
   const isCount = currentBill().itemCount === 0 && /^[1-9]\d{0,2}$/.test(typed)
   if (isCount) clearDigits()
@@ -22,7 +22,7 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
 }
 
 /** Adds a donation. A large one may be a slip, so the till asks first. */
-export function donate(piece: Piece, correct = () => toggleTool('donation')): void {
+export function donate(piece: GoodsItem, correct = () => toggleTool('donation')): void {
   const { priceMinor, currency, changeOfMinor = priceMinor } = piece
   closeTool()
   confirmIfNeeded(
@@ -59,7 +59,7 @@ export function keepChange(): void {
   donate({ kind: 'donation', priceMinor, currency, changeOfMinor: typedMinor(typed, currency) }, clearDigits)
 }
 
-export function addGoods(more: readonly Piece[]): void {
+export function addGoods(more: readonly GoodsItem[]): void {
   if (!canChange()) return
   closeTool()
   const goods = [...useTill.getState().goods, ...more]

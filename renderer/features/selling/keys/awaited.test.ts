@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { type Attempt, type LastSale, openSale } from '../../../sale/payment/sale'
+import { type PaymentAttempt, type LastSale, openSale } from '../../../sale/payment/sale'
 import { createTillStore } from '../../../sale/till-store'
 import { eventsOf, noEvents, useEvents } from '../../../stores/events'
 import { type PlannedInventory, useInventory } from '../../../stores/inventory'
@@ -26,7 +26,7 @@ function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {
 /** A till whose sale is being confirmed. */
 function paying() {
   const till = createTillStore(memoryStorage())
-  till.setState({ sale: { step: 'paying', attempt: {} as Attempt } })
+  till.setState({ sale: { step: 'paying', attempt: {} as PaymentAttempt } })
   const sold = async () => {
     // In the same order as the real till: reopen first, then set the last sale.
     till.setState({ sale: openSale })

@@ -46,13 +46,13 @@ import { seatMapId } from '../seat-map/seat-map'
 import { otherSeats } from '../seating/seat-keys'
 import { openPanel, payByCard } from '../tender/acts'
 import { useTender } from '../tender/tender-store'
-import { type CommandName, type KeyRow, keyTable } from './key-table'
-import { type Command, rowOf } from './keys'
-import { isSaid, type SaidNeed, unmetOf } from './needs'
-import type { Situation } from './situation'
+import { type KeyCommandName, type KeyRow, keyTable } from './key-table'
+import { type KeyCommand, rowOf } from './keys'
+import { isSaid, type ExplainedNeed, unmetOf } from './needs'
+import type { KeyContext } from './situation'
 
 /** What each command of the table does. */
-const acts: Record<CommandName, (given: Command) => void> = {
+const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
   price: ({ at }) => pressPrice(at, false),
   takeAway: ({ at }) => pressPrice(at, true),
   morePrices: toggleMorePrices,
@@ -105,7 +105,7 @@ const acts: Record<CommandName, (given: Command) => void> = {
 }
 
 /** Runs `command`, or says why it cannot act now. */
-export function carryOut(command: Command): void {
+export function carryOut(command: KeyCommand): void {
   const unmet = unmetOf(rowOf(command.does).needs, situationNow())
   if (unmet) noteIgnoredKey()
   // After any other key, the next Enter is another one.
@@ -115,7 +115,7 @@ export function carryOut(command: Command): void {
   else if (isSaid(unmet)) sayWhyNot(unmet)
 }
 
-function sayWhyNot(need: SaidNeed): void {
+function sayWhyNot(need: ExplainedNeed): void {
   const { notice } = useNotice.getState()
   const why = counterText.keyNeeds[need]
   // Digits before a refused price key must not become cash.
@@ -128,7 +128,7 @@ function sayWhyNot(need: SaidNeed): void {
 /** The palette's commands that are available now. */
 export function possibleNow(): { row: KeyRow; run: () => void }[] {
   const situation = situationNow()
-  const rows: readonly (KeyRow & { does: CommandName })[] = keyTable
+  const rows: readonly (KeyRow & { does: KeyCommandName })[] = keyTable
   return rows.flatMap(row =>
     row.inPalette && !unmetOf(row.needs, situation)
       ? [{ row, run: () => carryOut({ does: row.does, key: '', at: 0 }) }]
@@ -137,7 +137,7 @@ export function possibleNow(): { row: KeyRow; run: () => void }[] {
 }
 
 /** Reads the current situation from the stores. */
-export function situationNow(): Situation {
+export function situationNow(): KeyContext {
   const { sale, picks, goods, lastSale } = useTill.getState()
   const inventory = useInventory.getState()
   const basket = currentBasket()

@@ -12,7 +12,7 @@ import { awaitedChoice } from '../events/awaited-choice'
 import { lettingGo } from '../letting-go'
 import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
 import { awaitedInventory, awaitedSale, until } from './awaited'
-import type { CommandName } from './key-table'
+import type { KeyCommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
 
 /*
@@ -77,7 +77,7 @@ export function keepKeysInTurn(): () => void {
 }
 
 /** Commands that need not wait for pending holds, so that quick keys are batched and digits appear at once. */
-const needNoBasket = new Set<CommandName>([
+const needNoBasket = new Set<KeyCommandName>([
   ...(['price', 'takeAway', 'type', 'erase', 'best', 'accessible'] as const),
   ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
 ])

@@ -124,4 +124,4 @@ export const keyTable = [
   row('keys', 'everywhere', ['?'], [], { inPalette }),
 ]
 
-export type CommandName = (typeof keyTable)[number]['does']
+export type KeyCommandName = (typeof keyTable)[number]['does']

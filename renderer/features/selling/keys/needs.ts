@@ -1,7 +1,7 @@
 import { trainingId } from '../../../transport/training-memory'
-import type { Situation } from './situation'
+import type { KeyContext } from './situation'
 
-const isEmpty = (now: Situation) => now.ticketCount === 0 && !now.hasGoods
+const isEmpty = (now: KeyContext) => now.ticketCount === 0 && !now.hasGoods
 
 /** What a command may need. Each language says, under the same name, why a key does nothing without it. */
 const needs = {
@@ -29,19 +29,19 @@ const needs = {
   unprinted: now => now.isUnprinted,
   manager: now => now.isManager,
   noTraining: () => !trainingId,
-} satisfies Record<string, (now: Situation) => boolean>
+} satisfies Record<string, (now: KeyContext) => boolean>
 
 /** Without these, the line under the venue or a banner says already why nothing is sold. */
 const evident = {
   open: now => now.sale === 'open',
   selling: now => now.canSell && now.sale === 'open',
-} satisfies Record<string, (now: Situation) => boolean>
+} satisfies Record<string, (now: KeyContext) => boolean>
 
-export type SaidNeed = keyof typeof needs
-export type Need = SaidNeed | keyof typeof evident
+export type ExplainedNeed = keyof typeof needs
+export type Need = ExplainedNeed | keyof typeof evident
 
 /** The first of these needs that is not met. */
-export const unmetOf = (wanted: readonly Need[], now: Situation): Need | undefined =>
+export const unmetOf = (wanted: readonly Need[], now: KeyContext): Need | undefined =>
   wanted.find(need => !{ ...needs, ...evident }[need](now))
 
-export const isSaid = (need: Need): need is SaidNeed => need in needs
+export const isSaid = (need: Need): need is ExplainedNeed => need in needs

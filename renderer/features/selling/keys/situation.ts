@@ -1,11 +1,11 @@
-import type { Sale } from '../../../sale/payment/sale'
+import type { CurrentSale } from '../../../sale/payment/sale'
 
 /** The state that decides which commands are available. */
-export interface Situation {
+export interface KeyContext {
   /** The cluster takes sales. */
   canSell: boolean
   /** `open` unless a sale is being paid, checked or given back. */
-  sale: Sale['step']
+  sale: CurrentSale['step']
   /** In the basket, held or only picked. */
   ticketCount: number
   /** A numbered seat, or a standing place that is held already, is in the basket. */

@@ -3,11 +3,11 @@ import { focusPlace } from '../../../ui/focus-place'
 import { isInPart } from '../../../ui/use-own-keys'
 import { carryOut } from './commands'
 import { keepKeysInTurn } from './in-turn'
-import type { CommandName } from './key-table'
+import type { KeyCommandName } from './key-table'
 import { commandOf } from './keys'
 
 /** The commands that enter tickets or cash. */
-const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])
+const choosing = new Set<KeyCommandName>(['price', 'takeAway', 'type'])
 
 /** Listens to the keyboard for the counter, as long as it is on the screen. */
 export function useCounterKeys(): void {

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { newId } from '#shared/base/ids'
-import type { DocumentKind, PaperJob } from '#shared/paper/contract'
+import type { DocumentKind, PrintJobStatus } from '#shared/paper/contract'
 import type { Exchanged } from '../../../sale/exchange/exchange-store'
 import { notify, useExchange, useTill } from '../../../sale/page-till'
 import type { LastSale } from '../../../sale/payment/sale'
@@ -10,21 +10,21 @@ import { isCallFailure } from '../../../transport/failures'
 import { type MadeDocument, showDocument } from '../../../ui/documents'
 
 /** The kinds of document that a customer can get for a sale. */
-export type LastDocument = Exclude<DocumentKind, 'refund' | 'sheets'>
+export type LastDocumentKind = Exclude<DocumentKind, 'refund' | 'sheets'>
 
 /** Whether a document is being made: the tickets of a large group take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
 
 /** A sale's main document: its tickets, or the invoice or reservation receipt while it is unpaid. Articles have a receipt. */
-export const documentOf = ({ as, hasOnlyReceipt }: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocument =>
+export const documentOf = ({ as, hasOnlyReceipt }: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocumentKind =>
   as === 'invoice' ? 'invoice' : as === 'reserved' || hasOnlyReceipt ? 'receipt' : 'tickets'
 
 /** Creates and shows a document of an order. Reports failures in the notice line. */
-export const openDocument = (orderId: string, what: LastDocument): Promise<void> =>
+export const openDocument = (orderId: string, what: LastDocumentKind): Promise<void> =>
   open(() => terminal.paper.pdf({ orderId, what }))
 
 /** Shows as a document what a print job could not print. */
-export const openJobDocument = ({ orderId, drawerPaper: paper }: PaperJob): Promise<void> =>
+export const openJobDocument = ({ orderId, drawerPaper: paper }: PrintJobStatus): Promise<void> =>
   paper
     ? open(() => terminal.paper.drawerPdf({ operationId: newId(), paper }))
     : openDocument(orderId, 'tickets')

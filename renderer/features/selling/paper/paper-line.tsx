@@ -1,5 +1,5 @@
 import { FileText, Mail, Printer, PrinterCheck } from 'lucide-react'
-import type { PaperJob } from '#shared/paper/contract'
+import type { PrintJobStatus } from '#shared/paper/contract'
 import { useTill } from '../../../sale/page-till'
 import type { LastSale } from '../../../sale/payment/sale'
 import { usePaper } from '../../../stores/paper'
@@ -13,7 +13,7 @@ import { documentOf, openDocument, useMaking } from './documents'
 import { mailLastPapers } from './mailing'
 
 /** A sale, or an order whose tickets were exchanged. */
-type Sale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt' | 'isForCollection'>
+type PrintableSale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt' | 'isForCollection'>
 
 const Trouble = loadedBeside('Trouble', () => import('./trouble'))
 
@@ -21,7 +21,7 @@ const Trouble = loadedBeside('Trouble', () => import('./trouble'))
  * The last sale's print status and a button for its document, or an earlier print job that needs attention.
  * @param isBrief the next customer's tickets need the room, so a short window shows a problem in two lines
  */
-export function PaperLine({ sale, isBrief = false }: { sale: Sale | undefined; isBrief?: boolean }) {
+export function PaperLine({ sale, isBrief = false }: { sale: PrintableSale | undefined; isBrief?: boolean }) {
   const paper = usePaper()
   const job = paper.known ? shownJob(paper.jobs, sale?.orderId) : undefined
   if (job && needsHelp(job))
@@ -30,7 +30,7 @@ export function PaperLine({ sale, isBrief = false }: { sale: Sale | undefined; i
   return <Quiet job={job} sale={sale} hasPrinter={paper.known && paper.printer.state !== 'none'} />
 }
 
-function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sale; hasPrinter: boolean }) {
+function Quiet({ job, sale, hasPrinter }: { job: PrintJobStatus | undefined; sale: PrintableSale; hasPrinter: boolean }) {
   const { making } = useMaking()
   // During a payment, the shortcut's letter has another meaning.
   const isOpen = useTill(state => state.sale.step === 'open')

@@ -1,4 +1,4 @@
-import type { PaperJob } from '#shared/paper/contract'
+import type { PrintJobStatus } from '#shared/paper/contract'
 import { notify } from '../../../sale/page-till'
 import { noticeOf } from '../../../sale/rules/notices'
 import { usePaper } from '../../../stores/paper'
@@ -7,7 +7,7 @@ import { isCallFailure } from '../../../transport/failures'
 import { mayPrint, printedTogether } from '../../paper/shown-job'
 
 /** The print job that the counter offers to retry, if any. */
-export function unprinted(): PaperJob | undefined {
+export function unprinted(): PrintJobStatus | undefined {
   const paper = usePaper.getState()
   return paper.known ? paper.jobs.find(mayPrint) : undefined
 }

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import type { PaperJob } from '#shared/paper/contract'
+import type { PrintJobStatus } from '#shared/paper/contract'
 import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -13,7 +13,7 @@ import { keyOf } from '../keys/keys'
 import { openJobDocument, useMaking } from './documents'
 import { printAgain } from './print-again'
 
-const dismiss = async (jobs: readonly PaperJob[]) => {
+const dismiss = async (jobs: readonly PrintJobStatus[]) => {
   for (const { jobId } of jobs) await terminal.paper.dismiss({ jobId })
 }
 
@@ -23,8 +23,8 @@ export function Trouble({
   jobs,
   isBrief,
 }: {
-  job: PaperJob
-  jobs: readonly PaperJob[]
+  job: PrintJobStatus
+  jobs: readonly PrintJobStatus[]
   isBrief: boolean
 }) {
   const { making } = useMaking()

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Seating } from '#shared/selling/why-best'
+import type { SeatingExplanation } from '#shared/selling/why-best'
 import { type Bill, labelOf } from '../../../sale/rules/bill'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
@@ -25,7 +25,7 @@ export function GroupWords({ bill }: { bill: Bill }) {
 /** Room between the words and the reasons over them, in pixels. */
 const gap = 8
 
-function Reasoned({ seating }: { seating: Seating }) {
+function Reasoned({ seating }: { seating: SeatingExplanation }) {
   const id = useId()
   /** The summary's rectangle while it is hovered or focused. */
   const [over, setOver] = useState<DOMRect>()

@@ -9,7 +9,7 @@ import { Kbd } from '../../../ui/kbd'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { pressPrice } from '../acts'
-import type { Choice } from '../choice'
+import type { EventSelection } from '../choice'
 import { useDesk } from '../desk'
 import { priceInWords } from './price-words'
 
@@ -27,7 +27,7 @@ function keyCap(index: number, isSearching: boolean): string | undefined {
  * The price types beyond F8. The cashier types the beginning of a name, or uses the arrow keys, and presses Enter. The
  * first nine have a digit, which is the same in every event.
  */
-export function MorePrices({ choice }: { choice: Choice<InventoryFacts> }) {
+export function MorePrices({ choice }: { choice: EventSelection<InventoryFacts> }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const found =

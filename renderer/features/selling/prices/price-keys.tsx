@@ -9,7 +9,7 @@ import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import { pressPrice } from '../acts'
-import { type Choice, useChoice } from '../choice'
+import { type EventSelection, useChoice } from '../choice'
 import { type Gathering, useDesk } from '../desk'
 import { behindKeys } from '../keys/in-turn'
 import { keyOf } from '../keys/keys'
@@ -134,7 +134,7 @@ function priceText(priceMinor: number | undefined, currency: string): string {
 }
 
 /** How many of each price are in the basket: of the chosen ticket type, or of all seats of the event. */
-function useCounts({ inventory, chosen }: Choice<InventoryFacts>): ReadonlyMap<string, number> {
+function useCounts({ inventory, chosen }: EventSelection<InventoryFacts>): ReadonlyMap<string, number> {
   const { picks, sale } = useTill()
   const basket = useCurrentBasket()
   const gathering = useDesk(state => state.gathering)

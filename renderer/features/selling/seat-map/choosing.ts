@@ -3,11 +3,11 @@ import { type Camera, toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { look } from '../../../seat-map/occupancy/looks'
 import type { Frame } from '../../../seat-map/use-gestures'
-import { labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
+import { labelOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
 import { mapText } from '../../../ui/text'
 
 /** Seats that were chosen together: those to ask for, and those that somebody else has. */
-export interface Chosen {
+export interface ChosenSeats {
   free: readonly number[]
   /** Neither free nor in this basket already. */
   notFree: readonly number[]
@@ -16,7 +16,7 @@ export interface Chosen {
 const own: readonly (number | undefined)[] = [look.ours, look.asked]
 
 /** Sorts `seats` by row and splits them into free and not free. */
-export function chosenOf(seats: Iterable<number>, looks: Uint8Array): Chosen {
+export function chosenOf(seats: Iterable<number>, looks: Uint8Array): ChosenSeats {
   const free: number[] = []
   const notFree: number[] = []
   for (const index of [...seats].sort((a, b) => a - b)) {
@@ -34,7 +34,7 @@ export function seatsInFrame(grid: GridIndex, camera: Camera, { left, top, width
 }
 
 /** All seats between two seats: along their row if they share one, else in the rectangle that they span. */
-export function seatsBetween(plan: Plan, grid: GridIndex, from: number, to: number): number[] {
+export function seatsBetween(plan: SeatPlan, grid: GridIndex, from: number, to: number): number[] {
   if (plan.row[from] === plan.row[to]) {
     const first = Math.min(from, to)
     return Array.from({ length: Math.abs(to - from) + 1 }, (_, n) => first + n)
@@ -43,12 +43,12 @@ export function seatsBetween(plan: Plan, grid: GridIndex, from: number, to: numb
   return seatsInBox(grid, at(from), at(to), plan.pitch / 2)
 }
 
-interface Point {
+interface MapPoint {
   x: number
   y: number
 }
 
-function seatsInBox(grid: GridIndex, a: Point, b: Point, more = 0): number[] {
+function seatsInBox(grid: GridIndex, a: MapPoint, b: MapPoint, more = 0): number[] {
   const seats: number[] = []
   grid.within(
     {
@@ -63,7 +63,7 @@ function seatsInBox(grid: GridIndex, a: Point, b: Point, more = 0): number[] {
 }
 
 /** Lists seats by row, as runs: `row F, 9–11, 14; row G, 2`. Names at most `mostRows` rows. */
-export function seatsInWords(plan: Plan, seats: readonly number[], mostRows = 3): string {
+export function seatsInWords(plan: SeatPlan, seats: readonly number[], mostRows = 3): string {
   const rows = new Map<number, number[]>()
   for (const index of seats) {
     const row = plan.row[index] ?? 0
@@ -78,7 +78,7 @@ export function seatsInWords(plan: Plan, seats: readonly number[], mostRows = 3)
 }
 
 /** Joins neighbouring seats into runs. A run whose numbers follow one another is named by its first and its last. */
-function runs(plan: Plan, seats: readonly number[]): string {
+function runs(plan: SeatPlan, seats: readonly number[]): string {
   const found: number[][] = []
   for (const index of [...seats].sort((a, b) => a - b)) {
     const run = found.at(-1)

@@ -2,16 +2,16 @@ import { saleKeptFor } from '#shared/backups/kept-place'
 import type { Zone } from '#shared/halls/venue'
 import type { BlockWhy } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import { type Offer, offerForZone, priceFor } from '../../../sale/rules/offers'
+import { type TicketOffer, offerForZone, priceFor } from '../../../sale/rules/offers'
 import { type Board, blockOf } from '../../../seat-map/occupancy/board'
 import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { areaOf, labelOf, marksOf, type Plan, rowOf, seatKinds } from '../../../seat-plan/plan'
+import { areaOf, labelOf, marksOf, type SeatPlan, rowOf, seatKinds } from '../../../seat-plan/plan'
 import { counterText, formatMoney, named, placeText } from '../../../ui/text'
 
 export interface SeatFacts {
   board: Board
-  offers: readonly Offer[]
+  offers: readonly TicketOffer[]
   /** The names of the price zones, if the event has a plan. */
   zones?: readonly Zone[] | undefined
   currency: string
@@ -32,7 +32,7 @@ export function describeSeat(facts: SeatFacts, index: number): SeatWords {
 }
 
 /** What is special about a seat, and its door. */
-export function notesOf(plan: Plan, index: number): string[] {
+export function notesOf(plan: SeatPlan, index: number): string[] {
   const { door, viewNote, insteadOf } = marksOf(plan, index)
   const kind = counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
   const replaced = insteadOf?.map(slot => labelOf(plan, areaOf(plan, index).indexOfSlot[slot] ?? -1))

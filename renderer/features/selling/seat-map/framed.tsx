@@ -1,9 +1,9 @@
 import type { Frame } from '../../../seat-map/use-gestures'
 import { mapText } from '../../../ui/text'
-import type { Chosen } from './choosing'
+import type { ChosenSeats } from './choosing'
 
 /** The selection rectangle, with the number of seats that releasing it would hold. */
-export function Framed({ frame, chosen }: { frame: Frame; chosen: Chosen }) {
+export function Framed({ frame, chosen }: { frame: Frame; chosen: ChosenSeats }) {
   return (
     <div
       className="pointer-events-none absolute z-1 rounded-key border border-accent-fill bg-accent-fill/10"

@@ -1,7 +1,7 @@
 import { type Camera, type Size, toPlan, wholeVenue } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { markedKindsIn } from '../../../seat-map/occupancy/filter'
-import type { Plan } from '../../../seat-plan/plan'
+import type { SeatPlan } from '../../../seat-plan/plan'
 
 /** Where the legend and zoom buttons go: in the lower corners if those are empty, else in a strip below. */
 export type LegendPlace = 'corners' | 'strip'
@@ -13,7 +13,7 @@ const stripHeight = { mouse: 36, touch: 52 }
 
 /** Fits the venue into `size` and places the legend. Prefers the corners, which leave the seats larger. */
 export function layOutWithLegend(
-  plan: Plan,
+  plan: SeatPlan,
   grid: GridIndex,
   size: Size,
   forTouch: boolean,

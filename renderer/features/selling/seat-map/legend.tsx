@@ -50,7 +50,7 @@ const marks: Record<MarkedKind, ReactNode> = {
   ),
 }
 
-interface LegendProps {
+interface MapLegendProps {
   board: Board
   hasUnknown: boolean
 }
@@ -60,7 +60,7 @@ export const Legend = memo(function Legend({
   place,
   hasUnknown,
   board,
-}: LegendProps & { place: LegendPlace }) {
+}: MapLegendProps & { place: LegendPlace }) {
   const kinds = markedKindsIn(board.plan).map(kind => (
     <Entry key={kind} entry={kind}>
       {marks[kind]}
@@ -148,7 +148,7 @@ export const Legend = memo(function Legend({
 })
 
 /** The strip below a venue with no free corner. It has a button that opens the legend, and `children`. */
-export function LegendStrip({ children, ...legend }: LegendProps & { children: ReactNode }) {
+export function LegendStrip({ children, ...legend }: MapLegendProps & { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <div className="absolute inset-x-0 bottom-0 z-1 flex h-9 any-pointer-coarse:h-13 items-center justify-between border-line border-t bg-ground px-2">

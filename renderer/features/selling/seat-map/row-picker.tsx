@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import type { Plan } from '../../../seat-plan/plan'
+import type { SeatPlan } from '../../../seat-plan/plan'
 import { counterText, mapText, named } from '../../../ui/text'
 
 /**
@@ -11,7 +11,7 @@ export const RowPicker = memo(function RowPicker({
   row,
   onRow,
 }: {
-  plan: Plan
+  plan: SeatPlan
   row: number
   onRow: (row: number) => void
 }) {

@@ -1,6 +1,6 @@
 import { answersTo } from '#shared/base/folded'
 import { noRow } from '#shared/halls/place-label'
-import { areaOf, labelOf, type Plan } from '../../../seat-plan/plan'
+import { areaOf, labelOf, type SeatPlan } from '../../../seat-plan/plan'
 import { named } from '../../../ui/text'
 
 /** The words around rows and seats, in every language of the screens. */
@@ -15,24 +15,24 @@ const piece = /(?:(\p{L}{1,3})\s*|^(\d{1,3})\s+)?(\d{1,4})(?!\d)(?:\s*[-–]\s*(
 /** `G7-G14` or `G 7 to 14`. */
 const spelledRange = /(\p{L}{1,3})\s*(\d{1,4})\s*(?:[-–]|to|bis)\s*\1?\s*(?=\d)/giu
 
-interface Range {
+interface SeatRange {
   row: string | undefined
   ends: (string | undefined)[]
 }
 
-function rangesOf(typed: string): Range[] {
+function rangesOf(typed: string): SeatRange[] {
   // `12,50` is a sum.
   if (/^\s*\d+,/.test(typed)) return []
   const text = typed.replace(fillers, ' ').trim().replace(seatFirst, '$2 $1').replace(spelledRange, '$1 $2-')
   if (text.replace(piece, '') !== '') return []
-  const ranges: Range[] = []
+  const ranges: SeatRange[] = []
   for (const [, letters, digits, from, to = from] of text.matchAll(piece))
     ranges.push({ row: (letters ?? digits)?.toUpperCase() ?? ranges.at(-1)?.row, ends: [from, to] })
   return ranges
 }
 
 /** The seats of each row that has the range's label and both its ends. */
-function seatsIn(plan: Plan, rows: Plan['rows'], range: Range): number[][] {
+function seatsIn(plan: SeatPlan, rows: SeatPlan['rows'], range: SeatRange): number[][] {
   return rows
     .filter(row => row.label.toUpperCase() === range.row)
     .flatMap(({ first, count }) => {
@@ -43,7 +43,7 @@ function seatsIn(plan: Plan, rows: Plan['rows'], range: Range): number[][] {
 }
 
 /** A box has no row, so `Box A 2` is not seat 2 of row A. Undefined if the text names no box. */
-function seatsOfBox(plan: Plan, text: string): number[][] | undefined {
+function seatsOfBox(plan: SeatPlan, text: string): number[][] | undefined {
   const typed = text.trim().toUpperCase()
   for (const row of plan.rows.filter(({ label }) => label === noRow)) {
     const name = areaOf(plan, row.first).name.toUpperCase()
@@ -58,17 +58,17 @@ function seatsOfBox(plan: Plan, text: string): number[][] | undefined {
  * The seats that a text such as `F 12-14`, `L 1,2` or `row L seat 3` names, for each section that has all of them. Other
  * words must be those of the section or its tier.
  */
-export const typedSeats = (plan: Plan, text: string): number[][] =>
+export const typedSeats = (plan: SeatPlan, text: string): number[][] =>
   seatsOfBox(plan, text) ?? inSections(plan, text, seatsOfRows)
 
 /** The seats of the whole rows that a text such as `row J`, `right J` or `rows Q-R` names, for each section that has them. */
-export const typedRows = (plan: Plan, text: string): number[][] => inSections(plan, text, wholeRows)
+export const typedRows = (plan: SeatPlan, text: string): number[][] => inSections(plan, text, wholeRows)
 
 /** The whole row of a text such as `R 1-99`, for each section that has one, whichever of its seats the text names. */
-export const rowOfTyped = (plan: Plan, text: string): number[][] =>
+export const rowOfTyped = (plan: SeatPlan, text: string): number[][] =>
   inSections(plan, text, (_, rest, rows) => wholeRows(plan, rangesOf(rest)[0]?.row ?? '', rows))
 
-function wholeRows(plan: Plan, text: string, rows = plan.rows): number[][] {
+function wholeRows(plan: SeatPlan, text: string, rows = plan.rows): number[][] {
   const bare = text.replace(fillers, ' ').trim().toUpperCase()
   const [, from, to = from] = /^(\w{1,3}?)(?:\s*(?:[-–]| TO | BIS )\s*(\w{1,3}))?$/.exec(bare) ?? []
   const labels = [...new Set(plan.rows.map(({ label }) => label.toUpperCase()))].sort(
@@ -85,7 +85,7 @@ function wholeRows(plan: Plan, text: string, rows = plan.rows): number[][] {
   })
 }
 
-function inSections(plan: Plan, text: string, read: typeof seatsOfRows): number[][] {
+function inSections(plan: SeatPlan, text: string, read: typeof seatsOfRows): number[][] {
   const found = read(plan, text)
   if (found.length > 0) return found
   const words = text.trim().replace(sectionLast, '$2 $1').split(/\s+/)
@@ -101,7 +101,7 @@ function inSections(plan: Plan, text: string, read: typeof seatsOfRows): number[
   return []
 }
 
-function seatsOfRows(plan: Plan, text: string, rows = plan.rows): number[][] {
+function seatsOfRows(plan: SeatPlan, text: string, rows = plan.rows): number[][] {
   const [first = [], ...others] = rangesOf(text).map(range => seatsIn(plan, rows, range))
   const sectionOf = ([index = 0]: number[]) => areaOf(plan, index).areaId
   return first.flatMap(seats => {

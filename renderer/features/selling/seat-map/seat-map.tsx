@@ -13,7 +13,7 @@ import { mapActs } from '../../../seat-map/map-acts'
 import { type Board, standingOf } from '../../../seat-map/occupancy/board'
 import { drawingOf } from '../../../seat-map/occupancy/drawing'
 import { clearFilter, useMapFilter } from '../../../seat-map/occupancy/filter'
-import { type Look, look } from '../../../seat-map/occupancy/looks'
+import { type SeatAppearance, look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { outlineAt } from '../../../seat-map/outlines'
 import { walked } from '../../../seat-map/roving'
@@ -24,11 +24,11 @@ import type { SeatWords } from '../../../seat-map/seat-words'
 import { type Frame, useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons, type ZoomPlace } from '../../../seat-map/zoom-buttons'
-import { areaOf, type Plan, rowOf } from '../../../seat-plan/plan'
+import { areaOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
 import { classes } from '../../../ui/classes'
 import { mapText, named, placeText } from '../../../ui/text'
 import { useDesk } from '../desk'
-import { type Chosen, chosenOf, seatsBetween, seatsInFrame } from './choosing'
+import { type ChosenSeats, chosenOf, seatsBetween, seatsInFrame } from './choosing'
 import { offerMap } from './current-map'
 import { Framed } from './framed'
 import { Legend, LegendStrip, ShowAll } from './legend'
@@ -36,7 +36,7 @@ import { layOutWithLegend } from './legend-place'
 import { RowPicker } from './row-picker'
 
 export interface SeatMapProps {
-  plan: Plan
+  plan: SeatPlan
   grid: GridIndex
   board: Board
   /** Which colour of the palette a zone has, by zone index. */
@@ -45,7 +45,7 @@ export interface SeatMapProps {
   /** Takes or drops a seat. */
   onToggle: (index: number) => void
   /** Takes the free seats of a selection in one step. */
-  onTake: (seats: Chosen) => void
+  onTake: (seats: ChosenSeats) => void
   /** Some seats wait for the answer of a sale. */
   hasUnknown: boolean
   /** Stands in for the counter's legend. */
@@ -59,7 +59,7 @@ const restReach = 1.5
 /** How far outside a section a click still hits it, in pixels. */
 const sectionReach = 24
 /** Seats that a click does something with. */
-const canToggle = new Set<Look | undefined>([look.free, look.ours, look.overdue, look.blocked])
+const canToggle = new Set<SeatAppearance | undefined>([look.free, look.ours, look.overdue, look.blocked])
 const nothing: ReadonlySet<number> = new Set()
 
 /**
@@ -76,7 +76,7 @@ export function SeatMap(props: SeatMapProps) {
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(() => middleSeat(plan, grid))
   const [anchor, setAnchor] = useState<number>()
-  const [framed, setFramed] = useState<{ frame: Frame; chosen: Chosen }>()
+  const [framed, setFramed] = useState<{ frame: Frame; chosen: ChosenSeats }>()
   const isWalking = useDesk(state => state.isWalking)
   const row = rowOf(plan, cursor)
   // Re-render only for the hovered seat and the cursor's seat. Other seats change only the canvas.
@@ -192,7 +192,7 @@ export function SeatMap(props: SeatMapProps) {
         onDoubleClick={onDoubleClick}
         className={classes(
           'absolute inset-0 touch-none overflow-hidden -outline-offset-2',
-          hovered !== undefined && canToggle.has(board.looks[hovered] as Look) && 'cursor-pointer',
+          hovered !== undefined && canToggle.has(board.looks[hovered] as SeatAppearance) && 'cursor-pointer',
         )}
       >
         <div ref={overRef} className="pointer-events-none absolute inset-0 origin-top-left">
@@ -256,7 +256,7 @@ function hasTouch(): boolean {
   return matchMedia('(any-pointer: coarse)').matches
 }
 
-function middleSeat(plan: Plan, grid: GridIndex): number {
+function middleSeat(plan: SeatPlan, grid: GridIndex): number {
   const { left, right, top, bottom } = plan.bounds
   const reach = Math.hypot(right - left, bottom - top)
   return grid.nearest((left + right) / 2, (top + bottom) / 2, reach) ?? 0

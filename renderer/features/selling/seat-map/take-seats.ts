@@ -4,19 +4,19 @@ import { currentBasket, notify, places } from '../../../sale/page-till'
 import { notHeld } from '../../../sale/rules/notices'
 import { offerForZone, priceFor } from '../../../sale/rules/offers'
 import { mostAtOnce } from '../../../sale/rules/picks'
-import { areaOf, type Plan, seatAt } from '../../../seat-plan/plan'
+import { areaOf, type SeatPlan, seatAt } from '../../../seat-plan/plan'
 import { counterText, mapText } from '../../../ui/text'
 import { canChange } from '../acts'
 import { currentChoice } from '../choice'
 import { useDesk } from '../desk'
 import { stillWantedNow } from '../exchange'
-import { type Chosen, seatsInWords } from './choosing'
+import { type ChosenSeats, seatsInWords } from './choosing'
 
 /**
  * Holds the chosen seats that are free, in one step, each at its first price. A notice lists the seats that were
  * already taken or were taken meanwhile.
  */
-export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen): void {
+export function takeSeats(eventId: string, plan: SeatPlan, { free, notFree }: ChosenSeats): void {
   const choice = currentChoice()
   if (!choice || !canChange()) return
   const instead = stillWantedNow()
@@ -47,7 +47,7 @@ export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen
 }
 
 /** Reports the seats that were not free. Full success needs no notice: the map shows it. */
-function tell(plan: Plan, count: number, notFree: readonly number[]) {
+function tell(plan: SeatPlan, count: number, notFree: readonly number[]) {
   if (notFree.length === 0) return
   notify(notHeld({ what: mapText.held(count), next: mapText.notFree(seatsInWords(plan, notFree)) }))
 }

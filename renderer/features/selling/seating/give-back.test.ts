@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Piece } from '#shared/selling/why-best'
+import type { SeatGroupPart } from '#shared/selling/why-best'
 import { heldSeat } from '../../../testing/tickets'
 import { givenBack } from './give-back'
 
 const child = { priceType: 'child', priceName: 'Child' }
-const piece = (...slots: number[]): Piece => ({
+const piece = (...slots: number[]): SeatGroupPart => ({
   areaId: 'stalls',
   row: 'F',
   fromCentre: 0,

@@ -1,8 +1,8 @@
 import type { TicketLine } from '#shared/orders/order'
-import type { Piece } from '#shared/selling/why-best'
+import type { SeatGroupPart } from '#shared/selling/why-best'
 
 /** The seat to release when one ticket of a price type is removed. */
-export interface GivenBack {
+export interface SeatRelease {
   drop: TicketLine
   /** A seat that stays and takes over the released seat's price type. */
   becomes?: { line: TicketLine; priceType: string }
@@ -15,16 +15,16 @@ export interface GivenBack {
  * @returns undefined if no ticket has that price type
  */
 export function givenBack(
-  pieces: readonly Piece[],
+  pieces: readonly SeatGroupPart[],
   lines: readonly TicketLine[],
   priceType: string,
-): GivenBack | undefined {
+): SeatRelease | undefined {
   const ofPrice = lines.filter(line => line.priceType === priceType)
   const last = ofPrice.at(-1)
   if (!last) return undefined
   // A party leaves as a whole, so none of its seats can go to somebody else.
   if (last.party || last.season) return { drop: last }
-  const lineAt = (piece: Piece, slot: number | undefined) =>
+  const lineAt = (piece: SeatGroupPart, slot: number | undefined) =>
     lines.find(line => line.areaId === piece.areaId && line.slot === slot)
   const smallest = pieces.at(-1)
   const ends = smallest

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Event } from '#shared/events/event'
 import { planOfInventory } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
-import { nextSeats, type Party, seatsBefore } from './other-seats'
+import { nextSeats, type PartySeating, seatsBefore } from './other-seats'
 
 /** A venue of one section with the given slot `states`. */
 function inventoryOf(rows: number[], states: string) {
@@ -11,7 +11,7 @@ function inventoryOf(rows: number[], states: string) {
   return { ...inventory, plan: planOfInventory(inventory) }
 }
 
-const party = (slots: number[], passed: number[][] = []): Party => {
+const party = (slots: number[], passed: number[][] = []): PartySeating => {
   const at = (all: number[]) => all.map(slot => ({ eventId: 'event', areaId: 'stalls', slot }))
   return { places: at(slots), accessible: 0, passed: passed.map(at) }
 }

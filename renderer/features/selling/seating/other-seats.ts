@@ -5,7 +5,7 @@ import { seatedParts } from '../../../sale/rules/seat-parts'
 import type { PlannedInventory } from '../../../stores/inventory'
 
 /** A party's current seats, and the seats it was offered before. */
-export interface Party {
+export interface PartySeating {
   places: readonly PlaceId[]
   /** How many of the places are wheelchair places. */
   accessible: number
@@ -16,7 +16,7 @@ export interface Party {
 /** Other seats for a party, with the updated list of seats that it turned down. */
 export interface OtherSeats {
   places: PlaceId[]
-  passed: Party['passed']
+  passed: PartySeating['passed']
 }
 
 /**
@@ -26,7 +26,7 @@ export interface OtherSeats {
  */
 export function nextSeats(
   inventory: PlannedInventory,
-  { places, accessible, passed }: Party,
+  { places, accessible, passed }: PartySeating,
   zones: readonly string[],
 ): OtherSeats | undefined {
   const request = { count: places.length, zones, wheelchairs: accessible, most: 1 }
@@ -40,7 +40,7 @@ export function nextSeats(
 }
 
 /** The party's most recent earlier seats that are all still free, if any. */
-export function seatsBefore(inventory: PlannedInventory, { passed }: Party): OtherSeats | undefined {
+export function seatsBefore(inventory: PlannedInventory, { passed }: PartySeating): OtherSeats | undefined {
   const parts = seatedParts(inventory, [])
   const at = passed.findLastIndex(places =>
     places.every(place => parts.some(({ areaId, isFree }) => areaId === place.areaId && isFree(place.slot))),

@@ -1,14 +1,14 @@
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Wanted } from '#shared/selling/contract'
-import { type Seating, seatingOf } from '#shared/selling/why-best'
+import type { PlaceSelection } from '#shared/selling/contract'
+import { type SeatingExplanation, seatingOf } from '#shared/selling/why-best'
 import { currentBasket } from '../../../sale/page-till'
 import { isNumbered } from '../../../sale/rules/bill'
 import { type PlaceId, placeOf } from '../../../sale/rules/places'
 import { seatedParts } from '../../../sale/rules/seat-parts'
 import type { PlannedInventory } from '../../../stores/inventory'
-import type { Choice } from '../choice'
-import { type Gathering, type Group, useDesk } from '../desk'
+import type { EventSelection } from '../choice'
+import { type Gathering, type SeatGroup, useDesk } from '../desk'
 import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 
@@ -20,22 +20,22 @@ export function groupOf(
   ticketType: string,
   accessible: number,
   seats: readonly PlaceId[],
-  passed: Group['passed'] = [],
-): Group {
+  passed: SeatGroup['passed'] = [],
+): SeatGroup {
   const own = seats.map(placeOf)
   const seating = seatingIn(inventory, own)
   return { eventId: inventory.event.eventId, ticketType, accessible, places: own, passed, seating }
 }
 
 /** The arrangement of `seats`. `own`: the customer's places, which count as free. */
-export function seatingIn(inventory: PlannedInventory, ownPlaces: readonly PlaceId[], seats = ownPlaces): Seating {
+export function seatingIn(inventory: PlannedInventory, ownPlaces: readonly PlaceId[], seats = ownPlaces): SeatingExplanation {
   const areas = new Set(seats.map(({ areaId }) => areaId))
   const parts = seatedParts(inventory, ownPlaces).filter(({ areaId }) => areas.has(areaId))
   return seatingOf(parts, seats)
 }
 
 /** The tickets of the group that are still in the basket: a seat may have been dropped by hand. */
-export function groupLines(group: Group | undefined): TicketLine[] {
+export function groupLines(group: SeatGroup | undefined): TicketLine[] {
   if (!group) return []
   return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
 }
@@ -63,9 +63,9 @@ export function chosenByHand({
 
 /** Finds seats to add to the manually chosen ones, and counts how many are directly beside them. */
 export async function seatsBeside(
-  { inventory, offers }: Choice,
+  { inventory, offers }: EventSelection,
   { eventId, ticketType, priceTypes }: Gathering,
-): Promise<{ wanted: Wanted[]; beside: number } | undefined> {
+): Promise<{ wanted: PlaceSelection[]; beside: number } | undefined> {
   const sells = offers.find(({ type }) => type.type === ticketType)?.type.sells
   const own = partyLines().filter(line => line.eventId === eventId && isNumbered(line))
   if (sells?.by !== 'zones') return undefined

@@ -1,7 +1,7 @@
 import { partyOf } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Basket, Wanted } from '#shared/selling/contract'
+import type { Basket, PlaceSelection } from '#shared/selling/contract'
 import { basketShown, whenShown } from '../../../sale/basket/when-shown'
 import { currentBasket, notify, places, useNotice, useTill } from '../../../sale/page-till'
 import { isNumbered } from '../../../sale/rules/bill'
@@ -13,8 +13,8 @@ import { isTillInUse } from '../../../sale/till-store'
 import { seatAt } from '../../../seat-plan/plan'
 import type { BasketsState } from '../../../stores/baskets'
 import type { PlannedInventory } from '../../../stores/inventory'
-import { type Choice, currentChoice } from '../choice'
-import { clearChoice, type Gathering, type Group, useDesk } from '../desk'
+import { type EventSelection, currentChoice } from '../choice'
+import { clearChoice, type Gathering, type SeatGroup, useDesk } from '../desk'
 import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 import { givenBack } from './give-back'
@@ -29,7 +29,7 @@ import { sharedOut } from './shared-out'
 
 let queue = Promise.resolve()
 /** The group that the keys chose last, even if its event is no longer on the screen. */
-let lastGroup: Group | undefined
+let lastGroup: SeatGroup | undefined
 
 /** How many seats the keys have asked for or hold together. */
 export function groupSize(): number {
@@ -53,7 +53,7 @@ export function enterEvent(eventId: string): void {
 
 /** Requests `count` more seats at a price, together with the seats that the keys chose before. */
 export function addSeats(
-  { inventory, chosen }: Choice,
+  { inventory, chosen }: EventSelection,
   priceType: string,
   count: number,
   accessible = 0,
@@ -77,7 +77,7 @@ export function addSeats(
 }
 
 /** Gives one seat with a ticket of that price back, or one party; the others stay together. */
-export function takeSeatAway({ inventory }: Choice, priceType: string): void {
+export function takeSeatAway({ inventory }: EventSelection, priceType: string): void {
   const { gathering } = useDesk.getState()
   if (gathering?.priceTypes.includes(priceType)) {
     const party = listedPrice({ ...gathering, priceType }, inventory.ticketTypes)?.party ?? 1
@@ -91,7 +91,7 @@ export function takeSeatAway({ inventory }: Choice, priceType: string): void {
 }
 
 /** Moves the whole group to the chosen zone, with the same tickets or with those of `wish`. */
-export function moveGroup({ inventory, chosen }: Choice, request?: TicketRequest): void {
+export function moveGroup({ inventory, chosen }: EventSelection, request?: TicketRequest): void {
   holdNow()
   queue = queue.then(async () => {
     const group = groupIn(inventory.event.eventId)
@@ -139,12 +139,12 @@ export function holdSeats(places: readonly PlaceId[], accessible: number): void 
 }
 
 async function holdInstead(
-  { inventory, offers }: Choice,
-  { places: seats, passed }: Pick<Group, 'places' | 'passed'>,
+  { inventory, offers }: EventSelection,
+  { places: seats, passed }: Pick<SeatGroup, 'places' | 'passed'>,
   accessible: number,
 ) {
   const before = groupLines(useDesk.getState().group)
-  const wanted = seats.flatMap((seat, n): Wanted[] => {
+  const wanted = seats.flatMap((seat, n): PlaceSelection[] => {
     const index = seatAt(inventory.plan, seat)
     const zone = inventory.plan.zones[inventory.plan.zone[index ?? -1] ?? -1]
     const offer = zone === undefined ? undefined : offerForZone(offers, zone)
@@ -186,12 +186,12 @@ function holdNow() {
 const isInFront = (eventId: string) => currentChoice()?.inventory.event.eventId === eventId
 
 /** The seats of an event that the keys chose together. */
-function groupIn(eventId: string): Group | undefined {
+function groupIn(eventId: string): SeatGroup | undefined {
   if (isInFront(eventId)) return useDesk.getState().group
   return lastGroup?.eventId === eventId ? lastGroup : undefined
 }
 
-function chose(group: Group) {
+function chose(group: SeatGroup) {
   lastGroup = group
   if (isInFront(group.eventId)) useDesk.setState({ group })
 }
@@ -200,7 +200,7 @@ function answered(gathering: Gathering) {
   useDesk.setState(({ asking }) => ({ asking: asking.filter(request => request !== gathering) }))
 }
 
-async function hold(gathering: Gathering, asked: Choice | undefined) {
+async function hold(gathering: Gathering, asked: EventSelection | undefined) {
   // A key pressed during the hold before could not yet see that hold's warning.
   const lacking = gathering.lacking ?? useNotice.getState().notice?.lacking
   await clicksShown()
@@ -252,7 +252,7 @@ async function holdBest(
   const hasParty = priceTypes.some(
     priceType => listedPrice({ ...request, priceType }, inventory.ticketTypes)?.party,
   )
-  const want: Wanted = {
+  const want: PlaceSelection = {
     pick: 'best',
     eventId,
     ticketType,

@@ -7,13 +7,13 @@ import {
   partedNotice,
 } from '../../../sale/rules/notices'
 import { counterText } from '../../../ui/text'
-import type { Choice } from '../choice'
+import type { EventSelection } from '../choice'
 import { useDesk } from '../desk'
 import { finder } from './find-seats'
 import { groupLines } from './seat-group'
 
 /** What the price keys have just held. */
-export interface Seated {
+export interface SeatingResult {
   /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
   /** Manually chosen seats. `beside` of the `count` added seats are next to them. */
@@ -24,8 +24,8 @@ export interface Seated {
 
 /** Warns the cashier of seating problems that the customer would only notice in the hall. A refusal has priority. */
 export async function warnOfSeats(
-  choice: Choice,
-  { lacking = 0, byHand, beside = 0, count = 0 }: Seated,
+  choice: EventSelection,
+  { lacking = 0, byHand, beside = 0, count = 0 }: SeatingResult,
 ): Promise<void> {
   const { group } = useDesk.getState()
   const { notice } = useNotice.getState()
@@ -51,7 +51,7 @@ export async function warnOfSeats(
 }
 
 /** Reports that the zone has no other seats for the party, or that there are no earlier seats to go back to. */
-export async function warnOfNoOther(choice: Choice, by: 1 | -1): Promise<void> {
+export async function warnOfNoOther(choice: EventSelection, by: 1 | -1): Promise<void> {
   const group = useDesk.getState().group
   const lines = groupLines(group)
   if (!group || lines.length === 0) return

@@ -1,6 +1,6 @@
 import { seatOf } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
-import type { Seating } from '#shared/selling/why-best'
+import type { SeatingExplanation } from '#shared/selling/why-best'
 import { numbersInWords } from '../../../sale/rules/bill'
 import { counterText, named } from '../../../ui/text'
 
@@ -14,7 +14,7 @@ export function whereInWords({ seatKind, areaName, door, ticketName }: TicketLin
 }
 
 /** Summarizes where a group sits: `row F, 9–11`, its consecutive rows, or the number of separate parts. */
-export function groupInWords({ pieces, patches }: Seating): string {
+export function groupInWords({ pieces, patches }: SeatingExplanation): string {
   const count = pieces.reduce((sum, { labels }) => sum + labels.length, 0)
   const [only, ...more] = pieces
   if (!only) return ''
@@ -33,12 +33,12 @@ export function rowsInWords(rows: readonly string[]): string {
 }
 
 /** `Row F, 9–11`. */
-export function pieceInWords({ row, labels }: Seating['pieces'][number]): string {
+export function pieceInWords({ row, labels }: SeatingExplanation['pieces'][number]): string {
   return counterText.pieceOf(row, numbersInWords(labels))
 }
 
 /** The reasons for a group's seats, the most important first. */
-export function reasonsInWords({ reasons, pieces }: Seating): string[] {
+export function reasonsInWords({ reasons, pieces }: SeatingExplanation): string[] {
   const [first] = pieces
   const isAlone = pieces.length === 1 && first?.labels.length === 1
   return [

@@ -5,7 +5,7 @@ import { closeTool } from '../basket/basket-tool'
 import { clearDigits } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { checkTerms } from '../prices/terms-met'
-import { counterTendersOf, type Part } from './split'
+import { counterTendersOf, type SplitPayment } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
@@ -66,7 +66,7 @@ export function openPanel(panel: Panel): void {
 }
 
 /** Sells with the parts of a split payment. */
-export function payParts(parts: readonly Part[]): void {
+export function payParts(parts: readonly SplitPayment[]): void {
   if (!canTender()) return
   const tenders = counterTendersOf(parts)
   if (exchangeNow()) {

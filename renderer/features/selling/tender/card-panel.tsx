@@ -1,7 +1,7 @@
 import { Check, CircleHelp, CreditCard } from 'lucide-react'
 import { cardDevice, devicePayments, useAsking } from '../../../sale/page-till'
 import type { DevicePayment } from '../../../sale/payment/device-payment'
-import type { DeviceStands, Sale } from '../../../sale/payment/sale'
+import type { DeviceStatus, CurrentSale } from '../../../sale/payment/sale'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
@@ -18,7 +18,7 @@ import { useTender } from './tender-store'
 const text = tenderText.card
 
 /** A card payment: instructions for the device, its result, and the next steps. */
-export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
+export function CardPanel({ sale }: { sale: CurrentSale & { step: 'device' | 'settling' } }) {
   useHelpTopic('counter/selling#take-a-card-payment')
   const { payment } = sale
   if (sale.step === 'settling') return <Settling payment={payment} operationId={sale.word.operationId} />
@@ -45,7 +45,7 @@ export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling'
 const cardMoney = ({ cardMinor, currency }: DevicePayment) => formatMoney(cardMinor, currency)
 
 /** The progress of a payment with several cards: the charged cards, the current card in state `is`, then the rest. */
-function CardsOfSale({ payment, is }: { payment: DevicePayment; is: DeviceStands }) {
+function CardsOfSale({ payment, is }: { payment: DevicePayment; is: DeviceStatus }) {
   const { cards, currency } = payment
   if (cards.length < 2) return null
   const openLook = is === 'asking' ? 'font-semibold text-accent' : 'font-semibold text-warn'

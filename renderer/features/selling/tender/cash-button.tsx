@@ -1,9 +1,9 @@
 import { Banknote, Lock } from 'lucide-react'
 import { useNotice, useTill } from '../../../sale/page-till'
-import type { Sale } from '../../../sale/payment/sale'
+import type { CurrentSale } from '../../../sale/payment/sale'
 import type { Bill } from '../../../sale/rules/bill'
 import { useTimeZone } from '../../../stores/terminal'
-import { type Selling, useSelling } from '../../../stores/use-selling'
+import { type SellingStatus, useSelling } from '../../../stores/use-selling'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { counterText, formatMoney } from '../../../ui/text'
@@ -83,7 +83,7 @@ interface Locked {
   since?: string | number | undefined
 }
 
-function whyLocked(bill: Bill, sale: Sale, selling: Selling): Locked | undefined {
+function whyLocked(bill: Bill, sale: CurrentSale, selling: SellingStatus): Locked | undefined {
   // A pending payment shows as busy until it is answered, whatever the cluster's state.
   if (sale.step === 'paying' || sale.step === 'exchanging') return undefined
   if (selling.is !== 'possible') return { why: selling.is, since: selling.since }

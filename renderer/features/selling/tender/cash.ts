@@ -1,10 +1,10 @@
 import { typedMinor } from '#shared/base/money'
 import { inCash } from '../../../stores/terminal'
-import type { Tender } from '../../../ui/quick-notes'
+import type { CashTender } from '../../../ui/quick-notes'
 
 /** How the typed cash compares with the total. */
 export type TypedTender =
-  | ({ says: 'enough' } & Tender)
+  | ({ says: 'enough' } & CashTender)
   | { says: 'too-little'; missingMinor: number }
   | { says: 'no-amount' }
 

@@ -13,7 +13,7 @@ import { keyOf } from '../keys/keys'
 import { CardFrame } from './card-frame'
 import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
-import type { Part } from './split'
+import type { SplitPayment } from './split'
 import { showPanel, useTender } from './tender-store'
 import { useCashKeys } from './use-cash-keys'
 
@@ -66,7 +66,7 @@ export function DeclinedFrame({ card, children }: { card: DeclinedCard; children
 interface InsteadProps {
   card: DeclinedCard
   /** Its `tenderedMinor` is only the further cash. */
-  onCash(part: Part & { method: 'cash' }): void
+  onCash(part: SplitPayment & { method: 'cash' }): void
   onCard(): void
   onLetGo(): void
   /** Where the basket can still change, Esc returns to it. */

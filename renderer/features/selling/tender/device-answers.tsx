@@ -1,7 +1,7 @@
 import { CreditCard } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { CardDeviceKind } from '#shared/cards/card-device'
-import type { AskedCard, DeviceWord } from '../../../sale/payment/card-device'
+import type { AskedCard, DeviceResult } from '../../../sale/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
@@ -16,7 +16,7 @@ const text = tenderText.card
 
 const AtDriven = loadedLater('AtDriven', () => import('./driven-card'), Nothing)
 
-interface Asked {
+interface DevicePrompt {
   card: AskedCard
   amount: string
   /** The order's number. */
@@ -25,18 +25,18 @@ interface Asked {
   why?: string
   /** Nobody has asked the device yet, so a driven terminal is asked while this is shown. */
   chargesItself?: boolean
-  onWord(word: DeviceWord): void
+  onWord(word: DeviceResult): void
   /** What else belongs to this payment. */
   children?: ReactNode
 }
 
 /** Shows what a driven terminal is doing. For another device, takes its result from the cashier. */
-export function DeviceAnswers({ kind, ...asked }: Asked & { kind: CardDeviceKind }) {
+export function DeviceAnswers({ kind, ...asked }: DevicePrompt & { kind: CardDeviceKind }) {
   if (kind === 'driven') return <AtDriven {...asked} />
   return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} />
 }
 
-function OnTheCounter({ amount, why = text.keyInWhy, onWord, children }: Asked) {
+function OnTheCounter({ amount, why = text.keyInWhy, onWord, children }: DevicePrompt) {
   const [reference, setReference] = useState('')
   const [lastFour, setLastFour] = useState('')
   const isBad = lastFour !== '' && !/^\d{4}$/.test(lastFour)
@@ -81,7 +81,7 @@ function OnTheCounter({ amount, why = text.keyInWhy, onWord, children }: Asked) 
   )
 }
 
-function Simulated({ amount, number, onWord, children }: Asked) {
+function Simulated({ amount, number, onWord, children }: DevicePrompt) {
   const approve = () => onWord({ says: 'charged', reference: `SIM-${number}`, cardLastFour: '4242' })
   return (
     <Answers
@@ -99,7 +99,7 @@ function Answers(props: {
   title: string
   why: string
   amount: string
-  onWord(word: DeviceWord): void
+  onWord(word: DeviceResult): void
   charged: { name: string; onPress: () => void; disabled: boolean }
   children: ReactNode
 }) {

@@ -2,7 +2,7 @@ import { CircleAlert, CreditCard } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { NotDone } from '#shared/cards/card-terminal'
 import { pageTill } from '../../../sale/page-till'
-import type { AskedCard, DeviceWord } from '../../../sale/payment/card-device'
+import type { AskedCard, DeviceResult } from '../../../sale/payment/card-device'
 import { abortCardTask, useCardDesk } from '../../../stores/card-terminal'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
@@ -15,7 +15,7 @@ interface AtDrivenProps {
   card: AskedCard
   amount: string
   chargesItself?: boolean
-  onWord(word: DeviceWord): void
+  onWord(word: DeviceResult): void
   children?: ReactNode
 }
 

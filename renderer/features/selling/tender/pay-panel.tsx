@@ -15,7 +15,7 @@ import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
 import { SplitPanel } from './later-panels'
 import { Problem } from './panel'
-import { cashOf, type Part, tendersOf } from './split'
+import { cashOf, type SplitPayment, tendersOf } from './split'
 import { useTender as counterTender, createTender } from './tender-store'
 import { useCashKeys } from './use-cash-keys'
 import { WayButton } from './ways'
@@ -41,7 +41,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const tender = typedTender(typed, totalMinor, currency)
   const isLocked = isBusy || isOff
 
-  async function pay(parts: readonly Part[]) {
+  async function pay(parts: readonly SplitPayment[]) {
     const tenders = tendersOf(parts).filter(({ amountMinor }) => amountMinor > 0)
     const whyNot = tenders.some(({ method }) => method === 'card') ? whyNoCard() : undefined
     setProblem(whyNot)

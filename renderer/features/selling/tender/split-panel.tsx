@@ -10,7 +10,7 @@ import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
 import { Problem, TenderPanel } from './panel'
 import { GiftCode, TransferReference } from './part-forms'
-import { cashOf, dueMinor, fitted, type Part, withCashHanded, withPart, withSpare } from './split'
+import { cashOf, dueMinor, fitted, type SplitPayment, withCashHanded, withPart, withSpare } from './split'
 import type { TenderStore } from './tender-store'
 
 const text = tenderText.split
@@ -29,7 +29,7 @@ export function SplitPanel(props: {
   cards?: 'one' | 'any'
   /** Change from cash that was taken beside a declined card. */
   spareMinor?: number
-  onPay(parts: readonly Part[]): void
+  onPay(parts: readonly SplitPayment[]): void
 }) {
   useHelpTopic('counter/selling#take-a-gift-card-or-split-a-payment')
   const {
@@ -197,7 +197,7 @@ export function SplitPanel(props: {
   )
 }
 
-function PartLine({ part, currency, onTakeBack }: { part: Part; currency: string; onTakeBack: () => void }) {
+function PartLine({ part, currency, onTakeBack }: { part: SplitPayment; currency: string; onTakeBack: () => void }) {
   const Icon = icons[part.method]
   const name = text.part[part.method]
   const { changeMinor } = cashOf([part], currency)
@@ -223,7 +223,7 @@ function PartLine({ part, currency, onTakeBack }: { part: Part; currency: string
 }
 
 function SellParts(props: {
-  parts: readonly Part[]
+  parts: readonly SplitPayment[]
   changeMinor: number
   currency: string
   isBusy: boolean

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { cashOf, dueMinor, fitted, type Part, tendersOf, withCashInstead, withPart } from './split'
+import { cashOf, dueMinor, fitted, type SplitPayment, tendersOf, withCashInstead, withPart } from './split'
 
 const total = 170_00
 const gift = { code: 'GIFT1', balanceMinor: 50_00, currency: 'EUR' }
 
-function taking(...steps: [further: Parameters<typeof withPart>[2], askedMinor?: number][]): Part[] {
-  return steps.reduce<Part[]>((parts, [further, asked]) => {
+function taking(...steps: [further: Parameters<typeof withPart>[2], askedMinor?: number][]): SplitPayment[] {
+  return steps.reduce<SplitPayment[]>((parts, [further, asked]) => {
     const result = withPart(parts, total, further, asked)
     if ('refused' in result) throw new Error(result.refused)
     return result.parts

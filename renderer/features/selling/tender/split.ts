@@ -9,7 +9,7 @@ export const part = z.discriminatedUnion('method', [
   z.object({ method: z.literal('transfer'), amountMinor, reference: z.string().optional() }),
   z.object({ method: z.literal('gift'), amountMinor, code: z.string(), balanceMinor: amountMinor }),
 ])
-export type Part = z.infer<typeof part>
+export type SplitPayment = z.infer<typeof part>
 
 /** A gift card as it was looked up. */
 export interface LookedUpGift {
@@ -31,7 +31,7 @@ export type PartRefused =
 const mostParts = 10
 
 /** What is left to pay. */
-export function dueMinor(parts: readonly Part[], totalMinor: number): number {
+export function dueMinor(parts: readonly SplitPayment[], totalMinor: number): number {
   return totalMinor - parts.reduce((sum, part) => sum + part.amountMinor, 0)
 }
 
@@ -39,7 +39,7 @@ export function dueMinor(parts: readonly Part[], totalMinor: number): number {
  * The parts for a total that has changed since they were entered: none pays more than is left, and cash that was change
  * pays first. A part that is not needed at all stays whole, so that the cashier sees it and gives it back.
  */
-export function fitted(parts: readonly Part[], totalMinor: number, currency = ''): Part[] {
+export function fitted(parts: readonly SplitPayment[], totalMinor: number, currency = ''): SplitPayment[] {
   let leftMinor = totalMinor
   return parts.map(part => {
     const mostMinor = part.method === 'cash' ? part.tenderedMinor : part.amountMinor
@@ -53,10 +53,10 @@ export function fitted(parts: readonly Part[], totalMinor: number, currency = ''
 
 /** The parts, with this sum as what was handed over for the last cash. Undefined if it does not cover such a part. */
 export function withCashHanded(
-  parts: readonly Part[],
+  parts: readonly SplitPayment[],
   tenderedMinor: number,
   currency = '',
-): Part[] | undefined {
+): SplitPayment[] | undefined {
   const last = parts.findLast(({ method }) => method === 'cash')
   if (!last || tenderedMinor < inCash(last.amountMinor, currency)) return undefined
   return parts.map(part => (part === last ? { ...part, tenderedMinor } : part))
@@ -64,10 +64,10 @@ export function withCashHanded(
 
 /** Adds cash that replaces a declined card. The change that the cashier still holds counts as handed over for it. */
 export function withCashInstead(
-  parts: readonly Part[],
-  cash: Part & { method: 'cash' },
+  parts: readonly SplitPayment[],
+  cash: SplitPayment & { method: 'cash' },
   currency = '',
-): Part[] {
+): SplitPayment[] {
   const { changeMinor } = cashOf(parts, currency)
   const rest = parts.map(part =>
     part.method === 'cash'
@@ -81,7 +81,7 @@ export function withCashInstead(
  * The parts and their change, where the cashier still holds `spareMinor` of change. If that covers the last cash part,
  * and no larger note was typed for it, nothing more is handed over.
  */
-export function withSpare(parts: readonly Part[], spareMinor: number, currency = '') {
+export function withSpare(parts: readonly SplitPayment[], spareMinor: number, currency = '') {
   const last = parts.findLast(part => part.method === 'cash')
   const isCovered = last && last.tenderedMinor <= Math.min(spareMinor, inCash(last.amountMinor, currency))
   return {
@@ -92,7 +92,7 @@ export function withSpare(parts: readonly Part[], spareMinor: number, currency =
 
 /** The cash received, and the change due. */
 export function cashOf(
-  parts: readonly Part[],
+  parts: readonly SplitPayment[],
   currency = '',
 ): { tenderedMinor: number; changeMinor: number } {
   const cash = parts.filter(part => part.method === 'cash')
@@ -113,7 +113,7 @@ export function cashOf(
  * @param cards how many cards are allowed: an exchange allows one
  */
 export function withPart(
-  parts: readonly Part[],
+  parts: readonly SplitPayment[],
   totalMinor: number,
   further:
     | { method: 'cash' }
@@ -123,7 +123,7 @@ export function withPart(
   askedMinor?: number,
   cards: 'one' | 'any' = 'any',
   currency = '',
-): { parts: Part[] } | { refused: PartRefused } {
+): { parts: SplitPayment[] } | { refused: PartRefused } {
   const left = dueMinor(parts, totalMinor)
   const wanted = askedMinor ?? left
   if (left <= 0) return { refused: 'nothing-due' }
@@ -131,7 +131,7 @@ export function withPart(
   if (wanted <= 0) return { refused: 'no-amount' }
   if (further.method === 'cash') {
     const tenderedMinor = askedMinor ?? inCash(left, currency)
-    const cash: Part = {
+    const cash: SplitPayment = {
       method: 'cash',
       amountMinor: tenderedMinor >= inCash(left, currency) ? left : Math.min(wanted, left),
       tenderedMinor,
@@ -156,7 +156,7 @@ export function withPart(
 }
 
 /** Converts `parts` to the terminal's format. Of several cash parts, the last one carries the change. */
-export function tendersOf(parts: readonly Part[]) {
+export function tendersOf(parts: readonly SplitPayment[]) {
   return parts.map(part => {
     if (part.method === 'gift')
       return { method: 'gift' as const, amountMinor: part.amountMinor, code: part.code }
@@ -165,5 +165,5 @@ export function tendersOf(parts: readonly Part[]) {
 }
 
 /** The same for a basket, whose panel offers no transfer. */
-export const counterTendersOf = (parts: readonly Part[]) =>
+export const counterTendersOf = (parts: readonly SplitPayment[]) =>
   tendersOf(parts).filter(tender => tender.method !== 'transfer')

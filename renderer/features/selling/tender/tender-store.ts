@@ -6,7 +6,7 @@ import { currentBill, notify, useExchange, useNotice, useTill } from '../../../s
 import { isTillInUse, recalled } from '../../../sale/till-store'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
-import { cashOf, type Part, part } from './split'
+import { cashOf, type SplitPayment, part } from './split'
 
 /** The tender's content: the banknotes, or the form of another way to pay. `declined`: after an exchange's card. */
 export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice' | 'declined'
@@ -14,13 +14,13 @@ export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoi
 export interface TenderState {
   panel: Panel
   /** The parts of a split payment, as they were entered. They stay until somebody removes them, or the sale is over. */
-  parts: readonly Part[]
+  parts: readonly SplitPayment[]
 }
 
 const atRest: TenderState = { panel: 'notes', parts: [] }
 
 /** The parts that were entered for a payment before the page was reloaded or left. */
-export const partsKept = (about: string): Part[] =>
+export const partsKept = (about: string): SplitPayment[] =>
   recalled(sessionStorage, storageName(about), z.array(part)) ?? []
 const storageName = (about: string) => `ticketcd.parts.${about}`
 
@@ -44,7 +44,7 @@ export function createTender(about: string, parts = partsKept(about)) {
       const isInSplit = before.length > 0 && panel !== 'declined'
       if (!isPart || !minor || minor >= leftMinor || isInSplit) return false
       clearDigits()
-      const cash: Part = { method: 'cash', amountMinor: minor, tenderedMinor: minor }
+      const cash: SplitPayment = { method: 'cash', amountMinor: minor, tenderedMinor: minor }
       store.setState(
         rest === 'card'
           ? { panel: 'split', parts: [...before, cash, { method: 'card', amountMinor: leftMinor - minor }] }
@@ -73,7 +73,7 @@ useTender.subscribe(noteCurrency)
 useTill.subscribe(noteCurrency)
 
 /** Says that a split has ended, unless its order was made. */
-function tellUnpaid(parts: readonly Part[], orderId: string | undefined) {
+function tellUnpaid(parts: readonly SplitPayment[], orderId: string | undefined) {
   const { sale, lastSale } = useTill.getState()
   if (sale.step !== 'open' || (lastSale && lastSale.orderId === orderId)) return
   const { tenderedMinor } = cashOf(parts)

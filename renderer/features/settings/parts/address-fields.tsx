@@ -2,7 +2,7 @@ import { networkAddress } from '#shared/base/network-address'
 import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
 import { settingsText } from '../../../ui/text/later'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 
 /** Where a device is in the network, as it was typed. */
 interface TypedAddress {
@@ -15,7 +15,7 @@ export const addressFrom = ({ host, port }: TypedAddress) => ({
   port: Number(port.trim()),
 })
 
-export function addressProblems(typed: TypedAddress): Problems {
+export function addressProblems(typed: TypedAddress): FormProblems {
   const wrong = networkAddress.safeParse(addressFrom(typed)).error?.issues.map(({ path }) => path[0])
   return {
     ...(wrong?.includes('host') && { host: settingsText.problems.host }),
@@ -25,7 +25,7 @@ export function addressProblems(typed: TypedAddress): Problems {
 
 interface AddressFieldsProps {
   draft: TypedAddress
-  problems: Problems
+  problems: FormProblems
   /** Where the device shows its address. */
   hint: string
   set(part: Partial<TypedAddress>): void

@@ -10,14 +10,14 @@ import { accountsText, settingsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
 import { typedBasisPoints } from '../../../ui/typed-numbers'
 import { useAction } from '../../../ui/use-action'
-import type { Problems } from '../../../ui/use-form'
+import type { FormProblems } from '../../../ui/use-form'
 import { SettingsCard } from './settings-card'
 import { useDraft } from './use-draft'
 
 const text = { ...settingsText.charges, ...accountsText.ofProduction }
 const { problems: say } = settingsText
 
-type Draft = Record<'rate' | 'taxName' | 'fee' | 'feeName', string>
+type ChargesDraft = Record<'rate' | 'taxName' | 'fee' | 'feeName', string>
 
 /** Sets a production's own tax rate and fee. An empty amount follows the venue. */
 export function ProductionChargesCard(props: { productionId: string; currency: string }) {
@@ -25,7 +25,7 @@ export function ProductionChargesCard(props: { productionId: string; currency: s
   const venue = useTerminal(({ welcome }) => welcome?.charges) ?? {}
   const { tax, fee } = chargesOfProduction(productionId, venue) ?? {}
   const currency = fee?.currency ?? props.currency
-  const { draft, seen, isDirty, set, forget } = useDraft<Draft>(`charges of ${productionId}`, {
+  const { draft, seen, isDirty, set, forget } = useDraft<ChargesDraft>(`charges of ${productionId}`, {
     rate: tax ? count(tax.basisPoints / 100) : '',
     taxName: (tax ?? venue.tax)?.name ?? text.usualTax,
     fee: fee ? amountText(fee.perTicketMinor, currency) : '',
@@ -44,7 +44,7 @@ export function ProductionChargesCard(props: { productionId: string; currency: s
     venue.fee?.currency === currency ? venue.fee.perTicketMinor : 0,
     currency,
   )
-  const field = (name: keyof Draft, problems: Problems) => ({
+  const field = (name: keyof ChargesDraft, problems: FormProblems) => ({
     name,
     label: text[name],
     value: draft[name],
@@ -78,14 +78,14 @@ export function ProductionChargesCard(props: { productionId: string; currency: s
   )
 }
 
-const chargesOf = ({ rate, taxName, fee, feeName }: Draft, currency: string): ProductionCharges => ({
+const chargesOf = ({ rate, taxName, fee, feeName }: ChargesDraft, currency: string): ProductionCharges => ({
   tax: rate.trim() ? { name: taxName.trim(), basisPoints: typedBasisPoints(rate) ?? 0 } : null,
   fee: fee.trim()
     ? { name: feeName.trim(), perTicketMinor: typedPrice(fee.trim(), currency) ?? 0, currency }
     : null,
 })
 
-function problemsOf(draft: Draft, currency: string): Problems {
+function problemsOf(draft: ChargesDraft, currency: string): FormProblems {
   const { tax, fee } = chargesOf(draft, currency)
   const { name } = productionCharges.shape.tax.unwrap().shape
   const found = {
@@ -94,5 +94,5 @@ function problemsOf(draft: Draft, currency: string): Problems {
     fee: fee && typedPrice(draft.fee.trim(), currency) === undefined && say.amount(currency),
     feeName: fee && textProblem(name, draft.feeName, say),
   }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
 }

@@ -4,7 +4,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { reveal } from '../../../ui/reveal'
 import { settingsText } from '../../../ui/text/later'
 import type { ActionState } from '../../../ui/use-action'
-import { type Problems, useChecked } from '../../../ui/use-form'
+import { type FormProblems, useChecked } from '../../../ui/use-form'
 import { useCardsPage } from './saved-together'
 
 export interface SettingsCardProps {
@@ -13,7 +13,7 @@ export interface SettingsCardProps {
   isDirty: boolean
   state: ActionState
   /** The problems of the typed values, by field name. */
-  findProblems?(): Problems
+  findProblems?(): FormProblems
   onSave(): Promise<unknown>
   /** The settings apply to this till only, not to every till. */
   ofTill?: boolean
@@ -24,7 +24,7 @@ export interface SettingsCardProps {
   actions?: ReactNode
   /** If set, the card is read-only and shows this reason. */
   locked?: string | undefined
-  children(problems: Problems): ReactNode
+  children(problems: FormProblems): ReactNode
 }
 
 /** A group of settings that is saved as one, by the button of its page. */

@@ -1,10 +1,10 @@
 import { unsavedDrafts } from '../../../ui/use-unsaved'
 
-interface Edited<T> {
+interface DraftEdit<T> {
   seen: T
   wanted: T
 }
-const isChanged = ({ seen, wanted }: Edited<unknown>) => JSON.stringify(seen) !== JSON.stringify(wanted)
+const isChanged = ({ seen, wanted }: DraftEdit<unknown>) => JSON.stringify(seen) !== JSON.stringify(wanted)
 const useUnsaved = unsavedDrafts(isChanged)
 
 /**
@@ -14,8 +14,8 @@ const useUnsaved = unsavedDrafts(isChanged)
 export function useDraft<T>(card: string, now: T) {
   const [kept, change] = useUnsaved(card)
   // A change that was taken back holds nothing fast.
-  const pending = (edit: Edited<unknown> | undefined) =>
-    edit && isChanged(edit) ? (edit as Edited<T>) : undefined
+  const pending = (edit: DraftEdit<unknown> | undefined) =>
+    edit && isChanged(edit) ? (edit as DraftEdit<T>) : undefined
   const edited = pending(kept)
   return {
     draft: edited?.wanted ?? now,

@@ -4,7 +4,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'
 
-interface Settings {
+interface LoadedSettings {
   house: VenueSettings | undefined
   selling: SellingSettings
 }
@@ -21,7 +21,7 @@ export const ReadSettings = createContext<ReturnType<typeof useSettings> | undef
 
 /** The venue's settings, read again whenever a till changes them. */
 export function useSettings() {
-  const [settings, setSettings] = useState<Settings>()
+  const [settings, setSettings] = useState<LoadedSettings>()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   const { state, run } = useAction(async () => {
     const { house: venue, selling } = await terminal.settings.read()
@@ -30,6 +30,6 @@ export function useSettings() {
   // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void run(), [run, changedAt])
-  const keep = (saved: Partial<Settings>) => setSettings(before => before && { ...before, ...saved })
+  const keep = (saved: Partial<LoadedSettings>) => setSettings(before => before && { ...before, ...saved })
   return { settings, keep, state, run }
 }

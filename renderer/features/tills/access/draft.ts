@@ -24,14 +24,14 @@ export const emptyDraft: AccessDraft = {
   key: '',
 }
 
-export type Problems = Partial<Record<keyof AccessDraft, string>>
+export type AccessProblems = Partial<Record<keyof AccessDraft, string>>
 
 const endpointsIn = (typed: string) => typed.split(/[\s,]+/).filter(endpoint => endpoint !== '')
 const isEndpoint = (endpoint: string) =>
   /^https?:\/\/[^/\s?#@]+:\d+\/?$/.test(endpoint) && URL.canParse(endpoint)
 
 /** The draft's problems, by field. Only the connection test can say whether the settings work. */
-export function problemsIn({ endpoints, namespace, username, password }: AccessDraft): Problems {
+export function problemsIn({ endpoints, namespace, username, password }: AccessDraft): AccessProblems {
   const addresses = endpointsIn(endpoints)
   return {
     ...((addresses.length === 0 || !addresses.every(isEndpoint)) && { endpoints: text.wrongEndpoints }),

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Computer } from '#shared/cluster/readiness-contract'
+import type { ComputerReadiness } from '#shared/cluster/readiness-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -15,7 +15,7 @@ const text = setupText.computer
 
 /** What this computer's clock, disk and firewall would stop, and the remedy. */
 export function ComputerStep() {
-  const [computer, setComputer] = useState<Computer>()
+  const [computer, setComputer] = useState<ComputerReadiness>()
   const { state, busy, run } = useAction(async () => setComputer(await terminal.readiness.computer({})))
   useEffect(() => void run(), [run])
   return (
@@ -35,7 +35,7 @@ export function ComputerStep() {
   )
 }
 
-function Findings({ computer }: { computer: Computer }) {
+function Findings({ computer }: { computer: ComputerReadiness }) {
   const { isClockSet, freeBytes, hasRoom, firewall, canStayAwake } = computer
   const now = useNow(10_000)
   const timeZone = useTimeZone()
@@ -68,7 +68,7 @@ function Findings({ computer }: { computer: Computer }) {
   )
 }
 
-function Firewall({ firewall }: Pick<Computer, 'firewall'>) {
+function Firewall({ firewall }: Pick<ComputerReadiness, 'firewall'>) {
   if (firewall === 'open')
     return (
       <Callout tone="ok" title={text.noFirewall}>

@@ -6,18 +6,18 @@ import { TextField } from '../../../ui/field'
 import { setupText } from '../../../ui/text/later'
 
 const text = setupText.scanner
-type Heard = keyof typeof text.heard
+type ScannerTestResult = keyof typeof text.heard
 
 /** The code's first word is the same on every Latin keyboard. */
-function verdictOn(code: string): Heard {
+function verdictOn(code: string): ScannerTestResult {
   if (isTestTicket(code)) return 'right'
   return code.toUpperCase().includes(testTicketCode.split('-')[0] ?? '') ? 'layout' : 'other'
 }
 
 export function ScannerStep() {
   const [typed, setTyped] = useState('')
-  const [verdict, setVerdict] = useState<Heard>()
-  const conclude = (heard: Heard) => {
+  const [verdict, setVerdict] = useState<ScannerTestResult>()
+  const conclude = (heard: ScannerTestResult) => {
     setVerdict(heard)
     setTyped('')
   }

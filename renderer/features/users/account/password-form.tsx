@@ -12,7 +12,7 @@ import { ownPasswordText, passwordText as text } from '../../../ui/text'
 import { useForm } from '../../../ui/use-form'
 
 const emptyDraft = { present: '', password: '', repeat: '' }
-type Draft = typeof emptyDraft
+type PasswordDraft = typeof emptyDraft
 
 /** Asks for the current password, and twice for the new one. */
 export function PasswordForm({ onDone }: { onDone(): void }) {
@@ -53,7 +53,7 @@ export function PasswordForm({ onDone }: { onDone(): void }) {
   )
 }
 
-function problemsOf({ present, password, repeat }: Draft): Partial<Draft> {
+function problemsOf({ present, password, repeat }: PasswordDraft): Partial<PasswordDraft> {
   const problem = passwordProblem(password)
   return {
     ...(present === '' && { present: ownPasswordText.missing }),

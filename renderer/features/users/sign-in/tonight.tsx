@@ -35,7 +35,7 @@ export function Tonight({ welcome, children }: { welcome: Welcome; children?: Re
 }
 
 /** A postponed performance stands at its old start, with the day that it has moved to. */
-type Listed = AnnouncedEvent & { movedTo?: string }
+type SignInEvent = AnnouncedEvent & { movedTo?: string }
 
 function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string; rowsShown: number }) {
   const programme = useProgramme()
@@ -43,7 +43,7 @@ function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string
   const events = inOrder(programme).map(event => ({ ...event, status: statusAt(event, now) }))
   const isToday = (at: string) => dayKey(at, timeZone) === dayKey(now, timeZone)
   const today = events
-    .flatMap((event): Listed[] => {
+    .flatMap((event): SignInEvent[] => {
       const { start, postponedFrom = start } = event
       if (isToday(start)) return [event]
       return isToday(postponedFrom)
@@ -77,7 +77,7 @@ function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string
   )
 }
 
-function EventRow({ event, when }: { event: Listed; when: string }) {
+function EventRow({ event, when }: { event: SignInEvent; when: string }) {
   const gone = event.status !== 'on-sale' || event.left === 0
   return (
     <li className="flex h-14 low:h-11 items-center gap-4 border-line border-b">
@@ -95,7 +95,7 @@ function EventRow({ event, when }: { event: Listed; when: string }) {
   )
 }
 
-function placesText({ status, left, movedTo }: Listed): string {
+function placesText({ status, left, movedTo }: SignInEvent): string {
   if (status === 'cancelled') return text.cancelled
   if (movedTo) return text.postponedTo(movedTo)
   return status === 'on-sale' ? commonText.placesLeft(left) : text.notOnSale

@@ -15,11 +15,11 @@ import { useForm } from '../../../ui/use-form'
 
 const text = adminText.users
 
-interface Draft extends AccountDraft {
+interface NewUserDraft extends AccountDraft {
   role: StaffRecord['role']
 }
 
-const emptyDraft: Draft = { name: '', username: '', role: 'cashier', password: '' }
+const emptyDraft: NewUserDraft = { name: '', username: '', role: 'cashier', password: '' }
 const roles = staffRecord.shape.role.options
 
 /** Creates a user, then clears itself for the next one. */
@@ -27,8 +27,8 @@ export function NewUserForm({ onMade }: { onMade(user: UserSummary): void }) {
   const [tries] = useState(createTryIds)
   const nameInput = useRef<HTMLInputElement>(null)
   const { draft, problems, set, action, made, submit } = useForm({
-    blank: (): Draft => emptyDraft,
-    problemsOf: (typed: Draft) => accountProblems(typed),
+    blank: (): NewUserDraft => emptyDraft,
+    problemsOf: (typed: NewUserDraft) => accountProblems(typed),
     async send({ name, username, ...rest }) {
       const user = await tries.send(terminal.users.create, {
         ...rest,

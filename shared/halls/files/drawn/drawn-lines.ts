@@ -1,19 +1,19 @@
-import { type Line, type Sheet, tidied } from '../../../files/sheet'
+import { type SheetLine, type Sheet, tidied } from '../../../files/sheet'
 import { pairsOf } from '../geometry'
 import { isSumWord, rowNamedBy } from '../words'
-import { type Cell, type DrawnLine, numbered, type Part } from './cells'
+import { type DrawnCell, type DrawnLine, numbered, type DrawnPart } from './cells'
 import { takeSideBlocks } from './side-blocks'
 
 /** A sheet in which a hall is drawn. */
-export interface Drawing extends Part {
-  sideBlocks: Part[]
+export interface DrawnSeating extends DrawnPart {
+  sideBlocks: DrawnPart[]
 }
 
 const isMark = (text: string) => /^([a-z]{1,2}|\p{L}|[#♿●○■□*]\uFE0F?)$/iu.test(text)
 const isGap = (text: string) => /^[-_.|=–]*$/.test(text)
 
 /** @returns undefined if the sheet is no drawing of a hall */
-export function drawingOf(sheet: Sheet): Drawing | undefined {
+export function drawingOf(sheet: Sheet): DrawnSeating | undefined {
   const lines = sheet.lines.map(sorted)
   const sideBlocks = takeSideBlocks(lines)
   for (const block of sideBlocks) takeLetters(block.lines)
@@ -33,14 +33,14 @@ export function drawingOf(sheet: Sheet): Drawing | undefined {
 }
 
 function takeAsNotes(line: DrawnLine): void {
-  const notes = line.seats.splice(0).map((cell): Cell => ({ ...cell, isNote: true }))
+  const notes = line.seats.splice(0).map((cell): DrawnCell => ({ ...cell, isNote: true }))
   line.words = [...line.words, ...notes].sort((a, b) => a.column - b.column)
   line.begins = undefined
 }
 
 const colourOf = (fill = '') => (/^(#f{6}|transparent|)$/i.test(fill) ? undefined : fill)
 
-function sorted({ number, cells, fills }: Line): DrawnLine {
+function sorted({ number, cells, fills }: SheetLine): DrawnLine {
   const line: DrawnLine = { number, seats: [], words: [] }
   const filled = cells.filter(Boolean)
   if (isSumWord(filled[0] ?? ''))
@@ -107,7 +107,7 @@ function takeLabelColumn(lines: readonly DrawnLine[]): void {
 
 /** Among numbers, letters are the row if they stand at an end of its line, or in an aisle that has other letters in each line. */
 function takeLetters(lines: readonly DrawnLine[]): void {
-  const isLetters = (cell: Cell | undefined) => cell && /^[a-z]+$/i.test(cell.text)
+  const isLetters = (cell: DrawnCell | undefined) => cell && /^[a-z]+$/i.test(cell.text)
   const numberedLines = lines.filter(hasNumbers)
   const letters = numberedLines.map(({ seats }) => seats.find(isLetters))
   const areInAisle =

@@ -1,19 +1,19 @@
 import { colourNamedBy, nameOfColour } from '../colours'
 import { isStageWord } from '../words'
-import { type Cell, type DrawnLine, numbered } from './cells'
+import { type DrawnCell, type DrawnLine, numbered } from './cells'
 
 /** What a drawing says that the colours and the marks of its seats mean. */
-export interface Key {
+export interface DrawingLegend {
   colours: Map<string | undefined, string>
   /** By the mark in lower case. */
   marks: Map<string, string>
   /** The cells that say so. */
-  cells: Set<Cell>
+  cells: Set<DrawnCell>
 }
 
 /** Reads `green = Wheelchair` and `w: Wheelchair` in one cell or two, and a text in or after a cell of the seats' colour. */
-export function keyIn(lines: readonly DrawnLine[], seats: readonly Cell[]): Key {
-  const key: Key = { colours: new Map(), marks: new Map(), cells: new Set() }
+export function keyIn(lines: readonly DrawnLine[], seats: readonly DrawnCell[]): DrawingLegend {
+  const key: DrawingLegend = { colours: new Map(), marks: new Map(), cells: new Set() }
   const fills = new Set(seats.map(({ fill }) => fill))
   const marks = new Set(seats.flatMap(({ text }) => (numbered.test(text) ? [] : text.toLowerCase())))
   const right = seats.reduce((most, { column }) => Math.max(most, column), 0)

@@ -1,6 +1,6 @@
 import { outlineOver } from '../../obstacles'
 import type { Point } from '../../seating-blocks'
-import { checkSeatCount, type Draft, type DraftSeat, emptyDraft, groupsOf, sectionsOf } from '../draft'
+import { checkSeatCount, type PlanDraft, type DraftSeat, emptyDraft, groupsOf, sectionsOf } from '../draft'
 import { boxOf, rectangle, rowPitch } from '../geometry'
 import { letterRows, numberSeats, zonesByColour } from '../labelling'
 import type { Reading } from '../reading'
@@ -8,32 +8,32 @@ import { settleKinds } from '../steps/kinds'
 import { isStageWord } from '../words'
 import {
   blocksOf,
-  type Cell,
+  type DrawnCell,
   type DrawnLine,
   isAisle,
   isPillar,
   isThing,
   mayNameSection,
   numbered,
-  type Part,
+  type DrawnPart,
   stepOf,
 } from './cells'
-import type { Drawing } from './drawn-lines'
-import { type Key, keyIn } from './key'
+import type { DrawnSeating } from './drawn-lines'
+import { type DrawingLegend, keyIn } from './key'
 
 /** What the parts of one sheet share. */
-interface Grid {
+interface DrawingGrid {
   step: number
   yOf(line: DrawnLine): number
   /** The words that have found a use. The others are reported. */
-  used: Set<Cell>
-  key: Key
+  used: Set<DrawnCell>
+  key: DrawingLegend
 }
 
 /** Reads halls that are drawn in cells. Several sheets are laid one behind the other. */
-export function readDrawing(drawings: readonly Drawing[], reading: Reading): Draft {
+export function readDrawing(drawings: readonly DrawnSeating[], reading: Reading): PlanDraft {
   const draft = emptyDraft('seats')
-  const cells = new Map<DraftSeat, Cell>()
+  const cells = new Map<DraftSeat, DrawnCell>()
   const allLines = drawings.flatMap(sheet => [sheet, ...sheet.sideBlocks]).flatMap(({ lines }) => lines)
   const key = keyIn(
     drawings.flatMap(({ lines }) => lines),
@@ -82,23 +82,23 @@ export function readDrawing(drawings: readonly Drawing[], reading: Reading): Dra
   return draft
 }
 
-function thingAt(cell: Cell, at: Point): Draft['fixtures'][number] {
+function thingAt(cell: DrawnCell, at: Point): PlanDraft['fixtures'][number] {
   const points = isPillar(cell) ? outlineOver('pillar', [at]).map(([x, y]) => ({ x, y })) : [at]
   return { kind: 'other', label: cell.text, points }
 }
 
 function* seatsOf(
-  { name, lines }: Part,
-  { step, yOf, used, key }: Grid,
+  { name, lines }: DrawnPart,
+  { step, yOf, used, key }: DrawingGrid,
   reading: Reading,
-): Generator<[DraftSeat, Cell]> {
+): Generator<[DraftSeat, DrawnCell]> {
   const all = lines.flatMap(line => line.seats)
   const isNumbered = all.filter(({ text }) => numbered.test(text)).length > all.length / 2
   const hasRows =
     lines.filter(line => line.row).length > lines.filter(line => line.seats.length > 0).length / 2
   const right = all.reduce((most, { column }) => Math.max(most, column), 0)
-  const isName = (cell: Cell) => mayNameSection(cell) && !key.cells.has(cell) && cell.column <= right + 1
-  let headings: Cell[] = []
+  const isName = (cell: DrawnCell) => mayNameSection(cell) && !key.cells.has(cell) && cell.column <= right + 1
+  let headings: DrawnCell[] = []
   for (const line of lines) {
     headings = headingsOf(line, isName) ?? headings
     for (const block of blocksOf(line.seats, step))
@@ -121,24 +121,24 @@ function* seatsOf(
 /** The names of the sections that begin at this line. The stage ends the title above it. */
 function headingsOf(
   { seats, words, begins = Infinity }: DrawnLine,
-  isName: (cell: Cell) => boolean,
-): Cell[] | undefined {
+  isName: (cell: DrawnCell) => boolean,
+): DrawnCell[] | undefined {
   const names = words.filter(cell => isName(cell) && cell.column < begins)
   if (seats.length === 0 && words.some(({ text }) => isStageWord(text))) return []
   return names.length > 0 ? names : undefined
 }
 
 /** A word that touches the end of a row, such as `W/C`, may be a seat too. */
-const isAmongSeats = ({ column }: Cell, { seats, begins = Infinity }: DrawnLine) =>
+const isAmongSeats = ({ column }: DrawnCell, { seats, begins = Infinity }: DrawnLine) =>
   column > begins && column <= (seats.at(-1)?.column ?? 0) + 1
 
-function nearest(headings: readonly Cell[], block: readonly Cell[]): Cell | undefined {
-  const away = ({ column }: Cell) => Math.min(...block.map(cell => Math.abs(cell.column - column)))
+function nearest(headings: readonly DrawnCell[], block: readonly DrawnCell[]): DrawnCell | undefined {
+  const away = ({ column }: DrawnCell) => Math.min(...block.map(cell => Math.abs(cell.column - column)))
   return headings.length < 2 ? headings[0] : headings.toSorted((a, b) => away(a) - away(b))[0]
 }
 
 /** A stage of a useful depth, which grows away from the seats. */
-function stageAt(y: number, seats: readonly DraftSeat[], reading: Reading): Draft['fixtures'][number] {
+function stageAt(y: number, seats: readonly DraftSeat[], reading: Reading): PlanDraft['fixtures'][number] {
   const { left, right, top, bottom } = boxOf(seats)
   const [from, depth] = y < top ? [y - 3.5, 3] : y > bottom ? [y + 0.5, 3] : [y - 0.5, 1]
   return {

@@ -1,14 +1,14 @@
 import { areasAtMost } from '../../plan'
-import { blocksOf, type Cell, type DrawnLine, mayNameSection, numbered, type Part, stepOf } from './cells'
+import { blocksOf, type DrawnCell, type DrawnLine, mayNameSection, numbered, type DrawnPart, stepOf } from './cells'
 
 /** The cells that a block has in one line. */
-interface Run {
+interface CellRun {
   line: DrawnLine
-  cells: Cell[]
+  cells: DrawnCell[]
 }
 
 /** Takes out of `lines` the named blocks, such as boxes, that stand beside other seats without sharing their rows. */
-export function takeSideBlocks(lines: readonly DrawnLine[]): Part[] {
+export function takeSideBlocks(lines: readonly DrawnLine[]): DrawnPart[] {
   const step = stepOf(lines)
   const names = lines.flatMap((line, at) =>
     line.words.filter(mayNameSection).map(name => ({ name, line, at })),
@@ -27,18 +27,18 @@ export function takeSideBlocks(lines: readonly DrawnLine[]): Part[] {
   })
 }
 
-const isBox = ({ text }: Cell) => /\bbox\b|loge\b/i.test(text)
+const isBox = ({ text }: DrawnCell) => /\bbox\b|loge\b/i.test(text)
 
-const reaches = (cells: readonly Cell[], { column }: Cell, by = 0) =>
+const reaches = (cells: readonly DrawnCell[], { column }: DrawnCell, by = 0) =>
   cells.some(cell => Math.abs(cell.column - column) <= by)
 
 /** Follows the seats under a name in the line `at` down to the first line without any. */
-function runsUnder(name: Cell, lines: readonly DrawnLine[], at: number, step: number): Run[] {
-  const runs: Run[] = []
+function runsUnder(name: DrawnCell, lines: readonly DrawnLine[], at: number, step: number): CellRun[] {
+  const runs: CellRun[] = []
   for (let n = at + 1, line = lines[n]; line; line = lines[++n]) {
     const above = runs.at(-1)
     // Only the label of another row may stand between a box and that row.
-    const parts = (cell: Cell, place: number, all: readonly Cell[]) =>
+    const parts = (cell: DrawnCell, place: number, all: readonly DrawnCell[]) =>
       !isSeat(cell) && [-1, 1].every(side => all[place + side]?.column === cell.column + side * step)
     const own =
       isBox(name) && line.seats.some(isSeat) ? line.seats.filter((...cell) => !parts(...cell)) : line.seats
@@ -50,18 +50,18 @@ function runsUnder(name: Cell, lines: readonly DrawnLine[], at: number, step: nu
   return runs
 }
 
-const isSeat = ({ text }: Cell) => numbered.test(text)
-const hasRowLabel = (cells: readonly Cell[]) => cells.some(isSeat) && !cells.every(isSeat)
+const isSeat = ({ text }: DrawnCell) => numbered.test(text)
+const hasRowLabel = (cells: readonly DrawnCell[]) => cells.some(isSeat) && !cells.every(isSeat)
 
 /** `Left` and `Right` above the halves of the same rows do not stand apart. */
 function standsApart(
-  name: Cell,
+  name: DrawnCell,
   nameLine: DrawnLine,
-  runs: readonly Run[],
+  runs: readonly CellRun[],
   below: DrawnLine | undefined,
 ): boolean {
   const [first] = runs
-  const others = ({ line, cells }: Run) => line.seats.filter(cell => !cells.includes(cell))
+  const others = ({ line, cells }: CellRun) => line.seats.filter(cell => !cells.includes(cell))
   if (!first || !runs.some(run => others(run).length > 1)) return false
   if (nameLine.seats.some(cell => reaches(first.cells, cell))) return false
   if (isBox(name)) return true

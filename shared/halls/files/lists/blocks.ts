@@ -1,13 +1,13 @@
 import { rowLabels } from '../../numbering'
 import { boxSeatsAtMost, noRow } from '../../place-label'
 import { checkSeatCount, groupsOf, rowsOf } from '../draft'
-import type { Reading, RejectionReason } from '../reading'
+import type { Reading, PlanRejectionReason } from '../reading'
 import { rowNamedBy } from '../words'
-import type { Entry } from './entries'
+import type { SeatListEntry } from './entries'
 
 /** The seats that one line gives one row: those of `labels`, or the numbers from `first` to `last`. */
-export interface Block {
-  entry: Entry
+export interface SeatListBlock {
+  entry: SeatListEntry
   section: string
   row: string
   labels?: string[]
@@ -18,8 +18,8 @@ export interface Block {
   isFalling?: boolean
 }
 
-type Seats = Pick<Block, 'labels' | 'first' | 'last' | 'quantity' | 'isFalling'>
-type Fault = { reason: RejectionReason; value: string }
+type BlockSeats = Pick<SeatListBlock, 'labels' | 'first' | 'last' | 'quantity' | 'isFalling'>
+type BlockRejection = { reason: PlanRejectionReason; value: string }
 
 const range = /^(\w+) ?(?:[-–—]|\.{2,}|to|bis) ?(\w+)$/i
 /** What spreadsheets make of `1-12`. */
@@ -31,8 +31,8 @@ const isList = (text: string) => /^\d.*[,;&] ?\d/.test(text) && !/^\d+,\d+$/.tes
 const rowAndSeat = /^([a-z]{1,2})[ -]?(\d+)$/i
 
 /** Gives the lines of a box their row. A box is a section with a name, few seats and no rows. */
-export function withBoxes(entries: readonly Entry[], reading: Reading): Entry[] {
-  const couldBeBox = ({ section, row, table, seat = '', first, last, quantity }: Entry) =>
+export function withBoxes(entries: readonly SeatListEntry[], reading: Reading): SeatListEntry[] {
+  const couldBeBox = ({ section, row, table, seat = '', first, last, quantity }: SeatListEntry) =>
     section !== reading.names.section &&
     !(row ?? table) &&
     !rowAndSeat.test(seat) &&
@@ -49,7 +49,7 @@ export function withBoxes(entries: readonly Entry[], reading: Reading): Entry[] 
 }
 
 /** The blocks of a line: one, or one for each row of `A-F`. None if the line is rejected. */
-export function blocksOf(entry: Entry, reading: Reading): Block[] {
+export function blocksOf(entry: SeatListEntry, reading: Reading): SeatListBlock[] {
   const [, letters, digits] = entry.row || entry.table ? [] : (rowAndSeat.exec(entry.seat ?? '') ?? [])
   const row = entry.row ?? entry.table ?? letters
   const seats = seatsOf(digits ? { ...entry, seat: digits } : entry)
@@ -75,7 +75,7 @@ function labelsIn(text: string): string[] {
   return to > from && to < 1_000 ? rowLabels(String(from), to - from + 1) : [text]
 }
 
-function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
+function seatsOf({ seat, first = seat, last, quantity }: SeatListEntry): BlockSeats | BlockRejection {
   // A column `Seats` holds quantities, ranges or lists.
   const [spanned, counted] = !first && quantity && !isWhole(quantity) ? [quantity] : [first, quantity]
   const [, from = spanned, to = last] = (!last && range.exec(spanned ?? '')) || []
@@ -107,13 +107,13 @@ function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
   return fits ? seats : { reason: 'quantity', value: `${start}–${end}: ${count}` }
 }
 
-const spanOf = ({ first, last }: Seats) => last - first + 1
-const couldSkip = (seats: Seats) => !seats.labels && spanOf(seats) > 1 && spanOf(seats) % 2 === 1
-const isEveryOther = (seats: Seats) => couldSkip(seats) && seats.quantity === (spanOf(seats) + 1) / 2
+const spanOf = ({ first, last }: BlockSeats) => last - first + 1
+const couldSkip = (seats: BlockSeats) => !seats.labels && spanOf(seats) > 1 && spanOf(seats) % 2 === 1
+const isEveryOther = (seats: BlockSeats) => couldSkip(seats) && seats.quantity === (spanOf(seats) + 1) / 2
 
 /** Gives each block its labels. `1` to `19` can be nineteen seats, or the ten odd ones. */
-export function withLabels(blocks: readonly Block[], reading: Reading): (Block & { labels: string[] })[] {
-  const names = (some: readonly Block[]) =>
+export function withLabels(blocks: readonly SeatListBlock[], reading: Reading): (SeatListBlock & { labels: string[] })[] {
+  const names = (some: readonly SeatListBlock[]) =>
     some.map(one => `${reading.rowName(one)}: ${one.first}–${one.last}`)
   const uncounted = blocks.filter(block => !block.labels && block.quantity === undefined)
   const unsure = uncounted.filter(couldSkip)
@@ -121,7 +121,7 @@ export function withLabels(blocks: readonly Block[], reading: Reading): (Block &
   const areUnsure = interleave || unsure.length === uncounted.length
   const counted = reading.ask('odd-only', names(blocks.filter(isEveryOther)))
   const guessed = reading.ask('maybe-odd', names(areUnsure ? unsure : []), interleave ? 'every-other' : 'all')
-  const skips = (block: Block) =>
+  const skips = (block: SeatListBlock) =>
     isEveryOther(block)
       ? counted === 'every-other'
       : areUnsure && block.quantity === undefined && couldSkip(block) && guessed === 'every-other'
@@ -136,4 +136,4 @@ export function withLabels(blocks: readonly Block[], reading: Reading): (Block &
   })
 }
 
-const overlap = (a: Block, b: Block) => a.first < b.last && b.first < a.last
+const overlap = (a: SeatListBlock, b: SeatListBlock) => a.first < b.last && b.first < a.last

@@ -36,30 +36,30 @@ const headings = {
   note: 'viewnote note notes comment comments remarks sichthinweis hinweis hinweise bemerkung bemerkungen notiz',
   grade: 'grade gute',
 }
-export type Column = keyof typeof headings
+export type SeatListColumn = keyof typeof headings
 
-export interface Columns {
-  at: Partial<Record<Column, number>>
+export interface SeatListColumns {
+  at: Partial<Record<SeatListColumn, number>>
   /** The headings that mean nothing to us. */
   unread: string[]
 }
 
 const spellings = Object.entries(headings).map(
-  ([column, all]) => [column as Column, all.split(/\s+/)] as const,
+  ([column, all]) => [column as SeatListColumn, all.split(/\s+/)] as const,
 )
 
 /** @returns undefined unless the cells are the headings of a list of seats, rows or blocks */
-export function columnsOf(cells: readonly string[]): Columns | undefined {
+export function columnsOf(cells: readonly string[]): SeatListColumns | undefined {
   // A heading may name its unit: `Price (EUR)`.
   const names = cells.map(cell => joined(cell.replace(/\(.*\)|\[.*\]/, '')))
-  const at: Columns['at'] = {}
+  const at: SeatListColumns['at'] = {}
   for (const [column, all] of spellings) {
     const name = all.find(one => names.includes(one))
     if (name === undefined) continue
     at[column] = names.indexOf(name)
     names[names.indexOf(name)] = ''
   }
-  const has = (...columns: Column[]) => columns.some(column => column in at)
+  const has = (...columns: SeatListColumn[]) => columns.some(column => column in at)
   if (!has('row', 'table', 'section') || !has('seat', 'first', 'quantity')) return undefined
   return { at, unread: cells.filter((_, n) => names[n]) }
 }

@@ -1,10 +1,10 @@
 import { type Sheet, tidied } from '../../../files/sheet'
 import type { Reading } from '../reading'
 import { isSumWord, rowNamedBy } from '../words'
-import { type Column, type Columns, columnsOf } from './columns'
+import { type SeatListColumn, type SeatListColumns, columnsOf } from './columns'
 
 /** A line of a list, by column. Blank cells are absent. */
-export interface Entry extends Partial<Record<Column, string>> {
+export interface SeatListEntry extends Partial<Record<SeatListColumn, string>> {
   line: number
   section: string
 }
@@ -19,14 +19,14 @@ export const headingLineOf = ({ lines }: Sheet): number =>
  * The lines of a list that describe seats. A line with nothing but a name names the section of the lines below it.
  * Titles, sums and cells without a heading are reported as not read.
  */
-export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading): Entry[] {
+export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading): SeatListEntry[] {
   const [heading, ...lines] = sheet.lines.slice(headingLineOf(sheet))
   const columns = heading && columnsOf(heading.cells)
   if (!columns) return []
   reading.ask('unread-columns', columns.unread)
   const headingText = heading.cells.map(tidied).join().toLowerCase()
   const hasHeading = heading.cells.map(cell => /[\p{L}\p{N}]/u.test(cell))
-  const entries: Entry[] = []
+  const entries: SeatListEntry[] = []
   let section = 'section' in columns.at ? '' : (firstSectionOf(sheet, columns) ?? usualSection)
   const unread = new Set(sheet.lines.slice(0, headingLineOf(sheet)).map(({ cells }) => textOf(cells)))
   for (const { number, cells: raw } of lines) {
@@ -59,7 +59,7 @@ const isError = (cell: string) => /^(#[\p{L}/0_]+[!?]|#N\/?[AV]|#{3,}|(Err|Fehle
 const isNothing = (cell: string) => /^(n\/a|n\. ?a\.|k\. ?a\.|null|nan|undefined|tb[acd]|[-–—]+)$/i.test(cell)
 
 /** A failed formula in any column that is read, or "nothing" where a seat needs a name. */
-function faultIn(cells: readonly string[], { at }: Columns): string | undefined {
+function faultIn(cells: readonly string[], { at }: SeatListColumns): string | undefined {
   const cellsAt = (places: (number | undefined)[]) => places.map(n => cells[n ?? -1] ?? '')
   return (
     cellsAt(Object.values(at)).find(isError) ??
@@ -74,7 +74,7 @@ function nameIn(cells: readonly string[]): string | undefined {
 }
 
 /** In a list that repeats its headings under each section's name, the first name stands above the first headings. */
-function firstSectionOf(sheet: Sheet, columns: Columns): string | undefined {
+function firstSectionOf(sheet: Sheet, columns: SeatListColumns): string | undefined {
   const at = headingLineOf(sheet)
   const heading = sheet.lines[at]?.cells.join()
   const isRepeated = sheet.lines.some(({ cells }, n) => n > at && cells.join() === heading)
@@ -84,15 +84,15 @@ function firstSectionOf(sheet: Sheet, columns: Columns): string | undefined {
     : undefined
 }
 
-function entryOf(cells: readonly string[], { at }: Columns, line: number): Entry {
-  const entry: Entry = { line, section: '' }
+function entryOf(cells: readonly string[], { at }: SeatListColumns, line: number): SeatListEntry {
+  const entry: SeatListEntry = { line, section: '' }
   for (const [column, n] of Object.entries(at))
-    if (cells[n] && !isNothing(cells[n])) entry[column as Column] = cells[n]
+    if (cells[n] && !isNothing(cells[n])) entry[column as SeatListColumn] = cells[n]
   return entry
 }
 
 /** A sum is called so, or is a quantity alone. A section called `Total Arena` has a row and a seat. */
-function isSum(cells: readonly string[], { row, seat, first, quantity }: Entry): boolean {
+function isSum(cells: readonly string[], { row, seat, first, quantity }: SeatListEntry): boolean {
   const filled = cells.filter(Boolean)
   if (filled.length === 1 && quantity) return true
   if (row && (seat ?? first) && /^\w{1,3}$/.test(row) && !isSumWord(row)) return cells.some(isOnlySumWord)
@@ -103,9 +103,9 @@ const isOnlySumWord = (cell: string) =>
   cell.length >= 3 && /^((grand |sub)?total|summe|gesamt):?$/i.test(cell)
 
 /** Merged cells, and people who write a name only once, leave the cells below it blank. */
-function withBlanksFilled(entries: Entry[], usualSection: string, reading: Reading): Entry[] {
-  const filled: Entry[] = []
-  const guessed = new Set<Entry>()
+function withBlanksFilled(entries: SeatListEntry[], usualSection: string, reading: Reading): SeatListEntry[] {
+  const filled: SeatListEntry[] = []
+  const guessed = new Set<SeatListEntry>()
   for (const entry of entries) {
     const above = filled.at(-1)
     const section = entry.section || (above?.section ?? usualSection)

@@ -1,8 +1,8 @@
 import { folded } from '../../../base/folded'
 import { type HoldKind, holdKind } from '../../../selling/block'
-import type { Marks } from '../draft'
+import type { DraftSeatMarks } from '../draft'
 import type { Reading } from '../reading'
-import type { Entry } from './entries'
+import type { SeatListEntry } from './entries'
 
 const holdWords: Record<HoldKind, RegExp> = {
   artist: /artist|kunstler|mitwirkende/,
@@ -17,7 +17,7 @@ const isYes = (text: string) => /^(y|yes|j|ja|x|1|true|wahr|[✓✔☑])$/i.test
 const isNo = (text: string) => /^(n|no|nein|0|false|falsch|none|keine|)$/i.test(text)
 
 /** In a line of several seats, `1` may count them. */
-const saysYes = ({ seat = '' }: Entry, cell = '') => isYes(cell) && (cell !== '1' || /^\w+$/.test(seat))
+const saysYes = ({ seat = '' }: SeatListEntry, cell = '') => isYes(cell) && (cell !== '1' || /^\w+$/.test(seat))
 
 /** The columns that say yes or no to a kind of seat. The first yes counts. */
 const kindColumns = [
@@ -27,7 +27,7 @@ const kindColumns = [
 ] as const
 
 /** Such columns may hold something else, such as a count or a reason. The plan does not use those cells, nor a second yes. */
-export function unusedAnswersIn(entry: Entry): string[] {
+export function unusedAnswersIn(entry: SeatListEntry): string[] {
   const yeses = kindColumns.filter(([column]) => saysYes(entry, entry[column]))
   const cells = [...kindColumns.map(([column]) => entry[column]), entry.isHouse]
   const place = [entry.row ?? entry.table, entry.seat].filter(Boolean).join(' ')
@@ -38,7 +38,7 @@ export function unusedAnswersIn(entry: Entry): string[] {
 }
 
 /** What a line says about its seats besides their place and the column of kinds. @returns undefined if the line is rejected */
-export function marksOf(entry: Entry, reading: Reading): Marks | undefined {
+export function marksOf(entry: SeatListEntry, reading: Reading): DraftSeatMarks | undefined {
   const { door, note, hold, grade, line } = entry
   const held = hold && folded(hold)
   const named = held ? holdKind.options.findLast(one => holdWords[one].test(held)) : undefined

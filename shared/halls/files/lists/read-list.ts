@@ -1,17 +1,17 @@
 import type { Sheet } from '../../../files/sheet'
 import { noRow } from '../../place-label'
-import { type Draft, type DraftSeat, emptyDraft } from '../draft'
+import { type PlanDraft, type DraftSeat, emptyDraft } from '../draft'
 import type { Reading } from '../reading'
 import { guessedMeaning, settleKinds } from '../steps/kinds'
 import { isBoxName, numberIn } from '../words'
 import { blocksOf, withBoxes, withLabels } from './blocks'
-import { type Entry, entriesOf } from './entries'
+import { type SeatListEntry, entriesOf } from './entries'
 import { marksOf, unusedAnswersIn } from './marks'
 import { partSharedNames } from './shared-names'
 import { settleOddLabels, settleSpellings } from './values'
 
 /** Reads lists with one line for each seat, each row or each block of a row. A list may mix the three. */
-export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
+export function readList(sheets: readonly Sheet[], reading: Reading): PlanDraft {
   const usualSection = (sheet: Sheet) => (sheets.length > 1 ? sheet.name : reading.names.section)
   const entries = sheets
     .flatMap(sheet => entriesOf(sheet, usualSection(sheet), reading))
@@ -65,7 +65,7 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
 }
 
 /** The cells under known headings for which the plan has no use, such as a price beside a zone. */
-function unusedIn(entry: Entry, isPlaced: boolean): string[] {
+function unusedIn(entry: SeatListEntry, isPlaced: boolean): string[] {
   const { zone, price, row, table, x, y, kind, companionOf, door, level, hold, note, grade } = entry
   const cells = isStanding(entry)
     ? [zone, price, x, y, kind, door, level, hold, note, grade]
@@ -79,21 +79,21 @@ function unusedIn(entry: Entry, isPlaced: boolean): string[] {
   return [...cells.flatMap(cell => cell || []), ...unusedAnswersIn(entry)]
 }
 
-function positionOf(entry: Entry) {
+function positionOf(entry: SeatListEntry) {
   const [x, y] = [numberIn(entry.x ?? ''), numberIn(entry.y ?? '')]
   return x === undefined || y === undefined ? undefined : { x, y }
 }
 
-const capacityOf = ({ quantity = '' }: Entry) => Number(quantity.replace(/[., ](?=\d{3}\b)/g, ''))
+const capacityOf = ({ quantity = '' }: SeatListEntry) => Number(quantity.replace(/[., ](?=\d{3}\b)/g, ''))
 
-const isStanding = (entry: Entry) =>
+const isStanding = (entry: SeatListEntry) =>
   !(entry.row ?? entry.table ?? entry.seat ?? entry.first) &&
   Number.isInteger(capacityOf(entry)) &&
   capacityOf(entry) > 0 &&
   capacityOf(entry) <= 1_000_000
 
 /** A quantity without a row is standing places, or seats as in a box. Boxes have a question of their own. */
-function settleQuantity(entry: Entry, reading: Reading): Entry[] {
+function settleQuantity(entry: SeatListEntry, reading: Reading): SeatListEntry[] {
   if (!isStanding(entry)) return [entry]
   const { section, quantity, line } = entry
   const names = [`${section}: ${quantity}`]

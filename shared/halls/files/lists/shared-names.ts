@@ -2,10 +2,10 @@ import { type DraftSeat, groupsOf, sectionsOf } from '../draft'
 import { pairsOf } from '../geometry'
 import type { Reading } from '../reading'
 
-type Section = readonly DraftSeat[]
+type DraftSection = readonly DraftSeat[]
 
 /** Venues use one name, such as `Left`, on several levels or in several categories. These can be different sections. */
-export function partSharedNames(seats: Section, reading: Reading): void {
+export function partSharedNames(seats: DraftSection, reading: Reading): void {
   const shared = sectionsOf(seats).flatMap(section => {
     const by = hasLevels(section) ? ('level' as const) : ('zone' as const)
     const isSure = by === 'level' || countsAnew(section)
@@ -18,11 +18,11 @@ export function partSharedNames(seats: Section, reading: Reading): void {
     for (const seat of section) if (seat[by]) seat.section = `${seat[by]} ${seat.section}`
 }
 
-const hasLevels = (section: Section) =>
+const hasLevels = (section: DraftSection) =>
   section.every(seat => seat.level) && section.some(seat => seat.level !== section[0]?.level)
 
 /** One seat that is listed in two zones is a mistake; half of a zone's seats are another section. */
-function countsAnew(section: Section): boolean {
+function countsAnew(section: DraftSection): boolean {
   const smallest = groupsOf(section, seat => seat.zone).reduce(
     (least, part) => Math.min(least, part.length),
     Infinity,
@@ -34,5 +34,5 @@ function countsAnew(section: Section): boolean {
 }
 
 /** The numbers of the rows jump where the zone changes, as from 19 to 31. */
-const skipsRows = (section: Section) =>
+const skipsRows = (section: DraftSection) =>
   pairsOf(section).some(([a, b]) => a.zone !== b.zone && Number(b.row) - Number(a.row) > 2)

@@ -1,12 +1,12 @@
 import { labelLength } from '../../plan'
-import { type Draft, type DraftSeat, groupsOf } from '../draft'
+import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 
 /** `12`, `12a`, `W1`, `C` or `XIV`. */
 const usualLabel = /^((\p{L}{1,3}[ -]?)?\p{Nd}+ ?\p{L}?|\p{L}{1,2}|[IVX]+)$/u
 
 /** Asks about seats that are called `aisle` or `1.5`. A later step rejects labels that are too long. */
-export function settleOddLabels(draft: Draft, reading: Reading): void {
+export function settleOddLabels(draft: PlanDraft, reading: Reading): void {
   const isOdd = ({ label }: DraftSeat) => label.length <= labelLength && !usualLabel.test(label)
   const odd = draft.seats.filter(isOdd)
   if (

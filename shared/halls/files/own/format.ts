@@ -68,7 +68,7 @@ export const columns = {
 } as const satisfies Record<string, readonly [string, Codec]>
 
 /** One line of the file. `record` says what it describes. */
-export type Fields = { record: string } & { [Field in (typeof columns)[keyof typeof columns][0]]?: unknown }
+export type PlanRecordFields = { record: string } & { [Field in (typeof columns)[keyof typeof columns][0]]?: unknown }
 
 export function isOwnHeading(cells: readonly string[]): boolean {
   const names = cells.map(joined)

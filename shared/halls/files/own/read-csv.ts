@@ -7,9 +7,9 @@ import { type HallPlan, hallPlan, type PlanRow, type PlanSection, zonesAtMost } 
 import { checkSeatCount } from '../draft'
 import type { Reading } from '../reading'
 import { isSumWord } from '../words'
-import { columns, type Fields, isOwnHeading } from './format'
+import { columns, type PlanRecordFields, isOwnHeading } from './format'
 
-type Entry = Fields & { line: number }
+type PlanCsvRecord = PlanRecordFields & { line: number }
 
 const { zones, sections, standing, fixtures, picture } = hallPlan.shape
 const rowSchema = sections.element.shape.rows.element
@@ -23,8 +23,8 @@ const records = ['zone', 'section', 'standing', 'fixture', 'row', 'seat', 'pictu
 export function readOwnCsv(sheet: Sheet, reading: Reading): HallPlan {
   const entries = entriesOf(sheet, reading)
   const all = (record: string) => entries.filter(entry => entry.record === record)
-  const idOf = ({ id, name, record }: Entry) => id ?? newIdFor(String(name ?? record))
-  const each = <Schema extends z.ZodObject>(record: string, schema: Schema, more: (entry: Entry) => object) =>
+  const idOf = ({ id, name, record }: PlanCsvRecord) => id ?? newIdFor(String(name ?? record))
+  const each = <Schema extends z.ZodObject>(record: string, schema: Schema, more: (entry: PlanCsvRecord) => object) =>
     all(record)
       .map(entry => checked(schema, { ...entry, ...more(entry) }, reading))
       .filter(one => one !== undefined)
@@ -46,14 +46,14 @@ export function readOwnCsv(sheet: Sheet, reading: Reading): HallPlan {
   return traced ? { ...plan, picture: traced } : plan
 }
 
-function entriesOf({ lines }: Sheet, reading: Reading): Entry[] {
+function entriesOf({ lines }: Sheet, reading: Reading): PlanCsvRecord[] {
   const at = lines.findIndex(({ cells }) => isOwnHeading(cells))
   const names = lines[at]?.cells.map(joined) ?? []
   const present = Object.entries(columns).map(
     ([name, column]) => [names.indexOf(joined(name)), ...column] as const,
   )
   return lines.slice(at + 1).flatMap(({ number, cells }) => {
-    const entry: Entry = { line: number, record: cells[names.indexOf('record')]?.trim().toLowerCase() ?? '' }
+    const entry: PlanCsvRecord = { line: number, record: cells[names.indexOf('record')]?.trim().toLowerCase() ?? '' }
     for (const [n, field, { read }] of present) if (cells[n]?.trim()) entry[field] = read(cells[n])
     if (records.includes(entry.record)) return entry
     if (entry.record !== 'record' && !isSumWord(entry.record))
@@ -65,7 +65,7 @@ function entriesOf({ lines }: Sheet, reading: Reading): Entry[] {
 /** Takes the schema's fields from a line, or rejects the line. */
 function checked<Schema extends z.ZodObject>(
   schema: Schema,
-  entry: Entry & Record<string, unknown>,
+  entry: PlanCsvRecord & Record<string, unknown>,
   reading: Reading,
 ) {
   const fields = Object.keys(schema.shape).flatMap(field =>
@@ -84,7 +84,7 @@ const indexOf = <T extends { name: string }>(things: readonly T[], idOf: (thing:
     ...things.map(one => [one.name, one] as const),
   ])
 
-function addUnknownZones(plan: HallPlan, seats: readonly Entry[], reading: Reading): void {
+function addUnknownZones(plan: HallPlan, seats: readonly PlanCsvRecord[], reading: Reading): void {
   const known = indexOf(plan.zones, zone => zone.zoneId)
   const unknown = seats.flatMap(({ zone }) => (zone === undefined || known.has(zone) ? [] : String(zone)))
   if (reading.ask('unknown-zone', unknown) === 'add')
@@ -94,11 +94,11 @@ function addUnknownZones(plan: HallPlan, seats: readonly Entry[], reading: Readi
 }
 
 /** A seat joins the latest row of its label. */
-function addSeats(plan: HallPlan, entries: readonly Entry[], reading: Reading): void {
+function addSeats(plan: HallPlan, entries: readonly PlanCsvRecord[], reading: Reading): void {
   const zoneOf = indexOf(plan.zones, zone => zone.zoneId)
   const sectionOf = indexOf(plan.sections, section => section.areaId)
   const newSeatId = newSeatIds()
-  const added = (entry: Entry, { rows }: PlanSection): PlanRow | undefined => {
+  const added = (entry: PlanCsvRecord, { rows }: PlanSection): PlanRow | undefined => {
     const row = checked(rowSchema, { ...entry, label: entry.row, seats: [] }, reading)
     if (row) rows.push(row)
     return row

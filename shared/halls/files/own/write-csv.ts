@@ -1,7 +1,7 @@
 import { dsvFormat } from 'd3-dsv'
 import type { HallPlan, PlanSection } from '../../plan'
 import { groupsOf } from '../draft'
-import { columns, type Fields } from './format'
+import { columns, type PlanRecordFields } from './format'
 
 /** A spreadsheet's cell holds 32,767 characters. */
 const cellLength = 30_000
@@ -17,7 +17,7 @@ export function csvText(lines: string[][], decimalMark: string): string {
 
 /** A plan as our own CSV, from which `readOwnCsv` makes the same plan. */
 export function csvOf(plan: HallPlan, decimalMark: string): string {
-  const cellsOf = (fields: Fields) =>
+  const cellsOf = (fields: PlanRecordFields) =>
     Object.values(columns).map(([field, { write }]) =>
       fields[field] === undefined ? '' : write(fields[field] as never, decimalMark),
     )
@@ -28,7 +28,7 @@ export function csvOf(plan: HallPlan, decimalMark: string): string {
   return csvText(lines, decimalMark)
 }
 
-function recordsOf({ zones, sections, standing, fixtures, picture }: HallPlan): Fields[] {
+function recordsOf({ zones, sections, standing, fixtures, picture }: HallPlan): PlanRecordFields[] {
   const zoneNames = referencesTo(zones, zone => zone.zoneId)
   const sectionNames = referencesTo(sections, section => section.areaId)
   const { dataUrl = '', ...frame } = picture ?? {}
@@ -57,7 +57,7 @@ function rowRecords(
   { rows }: PlanSection,
   section: string | undefined,
   zoneNames: Map<string, string>,
-): Fields[] {
+): PlanRecordFields[] {
   const seen = new Set<string>()
   return rows.flatMap(({ label: row, isTable, seats }) => {
     const hasLine = isTable !== undefined || seats.length === 0 || seen.has(row)

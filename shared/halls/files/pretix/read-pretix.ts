@@ -3,7 +3,7 @@ import { id } from '../../../base/ids'
 import { seatKind } from '../../seat-kind'
 import type { Point } from '../../seating-blocks'
 import { fixture } from '../../venue'
-import { checkSeatCount, type Draft, type DraftSeat, emptyDraft } from '../draft'
+import { checkSeatCount, type PlanDraft, type DraftSeat, emptyDraft } from '../draft'
 import { ellipse, isInside, rectangle } from '../geometry'
 import type { Reading } from '../reading'
 import { colourIn, isStageWord } from '../words'
@@ -14,14 +14,14 @@ const zero = { x: 0, y: 0 }
 const sum = (a: Point = zero, b: Point = zero): Point => ({ x: a.x + b.x, y: a.y + b.y })
 
 /** A seat with its own position. `offset` is the position of its row and its zone. */
-interface Found {
+interface PretixSeat {
   seat: DraftSeat
   offset: Point
   isTaken: boolean
 }
 
 /** Reads a seating plan of pretix, whose zones are our sections and whose categories are our zones. */
-export function readPretix(file: PretixPlan, reading: Reading): Draft {
+export function readPretix(file: PretixPlan, reading: Reading): PlanDraft {
   const isOurs = file.zones.every(zone => zone.zone_id?.startsWith(ourZone))
   // We write the same position for every zone: it only keeps the drawing within its size.
   const zones = withNames(
@@ -61,7 +61,7 @@ function withNames(zones: readonly PretixZone[], reading: Reading) {
   })
 }
 
-function seatsOf(row: PretixRow, zone: PretixZone & { name: string }, reading: Reading): Found[] {
+function seatsOf(row: PretixRow, zone: PretixZone & { name: string }, reading: Reading): PretixSeat[] {
   const { row_number: label = '', number_of_seats: count = 0, seats_spacing: spacing = pixelsPerSeat } = row
   checkSeatCount(count)
   const listed: PretixRow['seats'] =
@@ -89,7 +89,7 @@ function seatsOf(row: PretixRow, zone: PretixZone & { name: string }, reading: R
 }
 
 /** A seat's position is relative to its row, but some programs write absolute ones. Then no two seats have the same. */
-function areNested(found: readonly Found[], { size }: PretixPlan, reading: Reading): boolean {
+function areNested(found: readonly PretixSeat[], { size }: PretixPlan, reading: Reading): boolean {
   const spots = (points: readonly Point[]) => new Set(points.map(({ x, y }) => `${x} ${y}`)).size
   const seats = found.map(({ seat }) => seat)
   if (spots(found.map(({ offset }) => offset)) < 2 || spots(seats) < 0.95 * seats.length) return true
@@ -101,7 +101,7 @@ function areNested(found: readonly Found[], { size }: PretixPlan, reading: Readi
   return reading.ask('positions', sections, looksAbsolute ? 'absolute' : 'nested') === 'nested'
 }
 
-function addArea(draft: Draft, area: PretixArea, origin: Point | undefined): void {
+function addArea(draft: PlanDraft, area: PretixArea, origin: Point | undefined): void {
   const { x, y } = sum(origin, area.position)
   const points = applyToPoints(compose(translate(x, y), rotateDEG(area.rotation ?? 0)), outlineOf(area))
   const { text = '', color } = area

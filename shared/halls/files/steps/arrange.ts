@@ -1,13 +1,13 @@
 import { folded } from '../../../base/folded'
 import type { Point } from '../../seating-blocks'
-import { type Draft, type DraftSeat, groupsOf } from '../draft'
+import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
 import { boxOf, move, rectangle } from '../geometry'
 import type { Reading } from '../reading'
 import { inCountingOrder } from '../words'
 import { drawRows } from './draw-rows'
 
 /** A section or a standing area that is still to be placed. */
-interface Piece {
+interface PlanElement {
   name: string
   /** A seat that tells its level and zone. */
   seat?: DraftSeat | undefined
@@ -24,10 +24,10 @@ const sides = [
   /\b(centre|center|middle|mitte)\b/,
   /\b(right|rechts|rechte[rs]?)\b/,
 ]
-const sideOf = ({ name }: Piece) => sides.findIndex(side => side.test(folded(name)))
+const sideOf = ({ name }: PlanElement) => sides.findIndex(side => side.test(folded(name)))
 
 /** Draws a plan for a file without positions: its sections stand in bands before a stage, in the order of the file. */
-export function arrange(draft: Draft, reading: Reading): void {
+export function arrange(draft: PlanDraft, reading: Reading): void {
   const sections = drawRows(draft.seats, reading)
   draft.seats = sections.flat()
   const pieces = sections.map(seats => pieceOf(seats[0]?.section ?? '', seats, seats[0]))
@@ -52,7 +52,7 @@ export function arrange(draft: Draft, reading: Reading): void {
 }
 
 /** Gives standing areas without an outline one behind everything else. */
-export function placeStanding({ seats, standing }: Draft): void {
+export function placeStanding({ seats, standing }: PlanDraft): void {
   const { left, right, bottom } = boxOf(seats)
   const areas = standing.filter(({ points }) => points.length === 0)
   const widths = areas.map(({ capacity }) => Math.min(100, Math.max(8, Math.sqrt(capacity) * 1.2)))
@@ -64,16 +64,16 @@ export function placeStanding({ seats, standing }: Draft): void {
   }
 }
 
-function pieceOf(name: string, points: readonly Point[], seat: DraftSeat | undefined): Piece {
+function pieceOf(name: string, points: readonly Point[], seat: DraftSeat | undefined): PlanElement {
   const { left, top, right, bottom } = boxOf(points)
   return { name, seat, points, width: right - left, height: bottom - top }
 }
 
-const widthOf = (band: readonly Piece[]) => band.reduce((sum, { width }) => sum + width + gap.x, -gap.x)
+const widthOf = (band: readonly PlanElement[]) => band.reduce((sum, { width }) => sum + width + gap.x, -gap.x)
 
 /** The sections that belong side by side: those of one level, `Stalls left` and `Stalls right`, or one category. */
-function tiersOf(pieces: readonly Piece[]): Piece[][] {
-  const stemOf = ({ name }: Piece) =>
+function tiersOf(pieces: readonly PlanElement[]): PlanElement[][] {
+  const stemOf = ({ name }: PlanElement) =>
     sides.reduce((rest, side) => rest.replace(side, ''), folded(name)).trim()
   const byStem = groupsOf(pieces, stemOf)
   const byZone = inCountingOrder(
@@ -86,8 +86,8 @@ function tiersOf(pieces: readonly Piece[]): Piece[][] {
 }
 
 /** Breaks a tier into bands of about equal width. Sections that name their side stay in one band. */
-function bandsOf(tier: readonly Piece[], widest: number): Piece[][] {
-  const placeOf = (piece: Piece) => (sideOf(piece) < 0 ? 1 : sideOf(piece))
+function bandsOf(tier: readonly PlanElement[], widest: number): PlanElement[][] {
+  const placeOf = (piece: PlanElement) => (sideOf(piece) < 0 ? 1 : sideOf(piece))
   if (tier.length <= sides.length) return [tier.toSorted((a, b) => placeOf(a) - placeOf(b))]
   const total = widthOf(tier) + gap.x
   const share = total / Math.max(1, Math.round(total / widest))

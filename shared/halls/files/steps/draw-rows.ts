@@ -1,10 +1,10 @@
 import { type DraftSeat, groupsOf, rowsOf } from '../draft'
 import { boxOf, move, pairsOf, rowPitch } from '../geometry'
-import type { AnswerTo, Reading } from '../reading'
+import type { PlanAnswerTo, Reading } from '../reading'
 import { inNaturalOrder } from '../words'
 import { orderRows } from './order-rows'
 
-type Row = readonly DraftSeat[]
+type RowToDraw = readonly DraftSeat[]
 
 /** A longer jump in the numbers, such as to 101, is an aisle and no room for the missing seats. */
 const missingAtMost = 12
@@ -39,12 +39,12 @@ export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSe
 }
 
 /** The list gives a row's odd numbers and its even numbers one after the other. */
-function hasSidesApart(row: Row): boolean {
+function hasSidesApart(row: RowToDraw): boolean {
   return row.length > 3 && pairsOf(row).filter(([a, b]) => isOdd(a) !== isOdd(b)).length === 1
 }
 
 /** A row from left to right: one run of seats, or its two sides. */
-function runsOf(row: Row, numbering: AnswerTo<'numbering'>): Row[] {
+function runsOf(row: RowToDraw, numbering: PlanAnswerTo<'numbering'>): RowToDraw[] {
   const rising = inNaturalOrder(row, seat => seat.label)
   if (numbering === 'from-left') return [rising]
   if (numbering === 'from-right') return [rising.reverse()]
@@ -52,17 +52,17 @@ function runsOf(row: Row, numbering: AnswerTo<'numbering'>): Row[] {
   return [rising.filter(isLeft).reverse(), rising.filter(seat => !isLeft(seat))]
 }
 
-const steps = new WeakMap<Row, number>()
+const steps = new WeakMap<RowToDraw, number>()
 
 /** How many seats the numbers skip between two seats. A run of only odd or only even numbers counts in twos. */
-function missing(run: Row, a: DraftSeat, b: DraftSeat): number {
+function missing(run: RowToDraw, a: DraftSeat, b: DraftSeat): number {
   const step = steps.get(run) ?? (groupsOf(run, isOdd).length === 1 ? 2 : 1)
   steps.set(run, step)
   return Math.max(0, Math.abs(numberOf(b) - numberOf(a)) / step - 1) || 0
 }
 
 /** Centres the row on x = 0. */
-function drawRow(runs: readonly Row[], y: number, leavesGaps: boolean): void {
+function drawRow(runs: readonly RowToDraw[], y: number, leavesGaps: boolean): void {
   let x = 0
   for (const run of runs)
     for (const [n, seat] of run.entries()) {
@@ -75,7 +75,7 @@ function drawRow(runs: readonly Row[], y: number, leavesGaps: boolean): void {
 }
 
 /** Where rows begin at different numbers, equal numbers stand behind each other: that shows a wedge as a wedge. */
-function alignByNumber(rows: readonly Row[], direction: 1 | -1): void {
+function alignByNumber(rows: readonly RowToDraw[], direction: 1 | -1): void {
   const starts = rows.flatMap(row => row.slice(0, 1).map(seat => direction * numberOf(seat) - seat.x))
   const lowest = new Set(
     rows.map(row => row.reduce((least, seat) => Math.min(least, numberOf(seat)), Infinity)),

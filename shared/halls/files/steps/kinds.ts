@@ -1,6 +1,6 @@
 import { folded } from '../../../base/folded'
-import { type Draft, type DraftSeat, groupsOf } from '../draft'
-import type { AnswerTo, Reading } from '../reading'
+import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
+import type { PlanAnswerTo, Reading } from '../reading'
 import { kindHintedBy, kindNamedBy } from '../words'
 import { leaveOut } from './labels'
 
@@ -10,13 +10,13 @@ const askedAtMost = 20
 const ordinary =
   /^((ordinary|standard|std|normal|normaler|regular) ?)?(seat|chair|platz|sitz|sitzplatz|stuhl)?$/
 
-function plainMeaning(text: string): AnswerTo<'kind'> | undefined {
+function plainMeaning(text: string): PlanAnswerTo<'kind'> | undefined {
   const words = folded(text)
   return words && ordinary.test(words) ? 'seat' : kindHintedBy(text) && kindNamedBy(text)
 }
 
 /** What a text that is not plain may mean. */
-export const guessedMeaning = (text: string): AnswerTo<'kind'> | undefined =>
+export const guessedMeaning = (text: string): PlanAnswerTo<'kind'> | undefined =>
   kindHintedBy(text) ?? (/^(house|haus|dienst)/i.test(text) ? 'house' : undefined)
 
 /**
@@ -25,7 +25,7 @@ export const guessedMeaning = (text: string): AnswerTo<'kind'> | undefined =>
  * @param notes those of other seats that hint at a kind. A note may only mention it, so each is asked about.
  */
 export function settleKinds(
-  draft: Draft,
+  draft: PlanDraft,
   written: ReadonlyMap<DraftSeat, string>,
   reading: Reading,
   notes: typeof written = new Map(),

@@ -1,10 +1,10 @@
 import { labelLength } from '../../plan'
 import { distance } from '../../seating-blocks'
-import { type Draft, type DraftSeat, groupsOf } from '../draft'
+import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 
 /** Rejects seats whose names would not fit on a ticket. Cutting them could make two seats one. */
-export function rejectLongNames(draft: Draft, reading: Reading): void {
+export function rejectLongNames(draft: PlanDraft, reading: Reading): void {
   draft.seats = draft.seats.filter(({ section, row, label, zone = '', level = '', line }) => {
     const limits = [
       [section, 76],
@@ -19,14 +19,14 @@ export function rejectLongNames(draft: Draft, reading: Reading): void {
   })
 }
 
-export function leaveOut(draft: Draft, seats: readonly DraftSeat[], reading: Reading): void {
+export function leaveOut(draft: PlanDraft, seats: readonly DraftSeat[], reading: Reading): void {
   const unwanted = new Set(seats)
   for (const seat of seats) reading.reject('left-out', reading.seatName(seat), seat.line)
   draft.seats = draft.seats.filter(seat => !unwanted.has(seat))
 }
 
 /** A label that comes again is the same seat twice, unless the file shows two seats. Only a person can name those. */
-export function settleDoubles(draft: Draft, reading: Reading): void {
+export function settleDoubles(draft: PlanDraft, reading: Reading): void {
   const doubles = groupsOf(draft.seats, seat =>
     `${seat.section}\n${seat.row}\n${seat.label}`.toLowerCase(),
   ).flatMap(([first, ...later]) => later.map((seat, n) => ({ seat, n, isSame: distance(first, seat) === 0 })))

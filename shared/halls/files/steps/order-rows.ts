@@ -2,14 +2,14 @@ import { type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import type { Reading } from '../reading'
 import { inNaturalOrder } from '../words'
 
-type Row = [DraftSeat, ...DraftSeat[]]
+type NonEmptyRow = [DraftSeat, ...DraftSeat[]]
 
-const labelOf = ([seat]: Row) => seat.row
-const counted = (rows: readonly Row[]) => inNaturalOrder(rows, labelOf)
+const labelOf = ([seat]: NonEmptyRow) => seat.row
+const counted = (rows: readonly NonEmptyRow[]) => inNaturalOrder(rows, labelOf)
 const isSame = <T>(a: readonly T[], b: readonly T[]) => a.every((one, n) => one === b[n])
 
 /** The rows of each section of a list, from the stage. Asks where the list has them otherwise than people count. */
-export function orderRows(seats: readonly DraftSeat[], reading: Reading): Row[][] {
+export function orderRows(seats: readonly DraftSeat[], reading: Reading): NonEmptyRow[][] {
   const sections = sectionsOf(seats).map(section => rowsOf(section))
   const unusual = sections.filter(rows => !isSame(rows, counted(rows)))
   const names = unusual.map(rows => `${rows[0]?.[0].section}: ${rows.map(labelOf).join(', ')}`)
@@ -18,7 +18,7 @@ export function orderRows(seats: readonly DraftSeat[], reading: Reading): Row[][
 }
 
 /** `AA, BB, A, B` counts through one series after the other. `1, 10, 2` and `A, AA, B` were sorted by a program. */
-function looksIntended(rows: readonly Row[]): boolean {
+function looksIntended(rows: readonly NonEmptyRow[]): boolean {
   const series = groupsOf(rows, row => labelOf(row).replace(/\d+/g, '0').replace(/\p{L}/gu, 'A'))
   return isSame(rows, series.flatMap(counted))
 }

@@ -2,7 +2,7 @@ import { rounded } from '../../coordinate'
 import { newIdFor, newSeatIds } from '../../ids'
 import { type HallPlan, type PlanSeat, sectionSeatsAtMost } from '../../plan'
 import type { Point } from '../../seating-blocks'
-import { type Draft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
+import { type PlanDraft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { seatIdFor } from '../guids'
 import type { Reading } from '../reading'
 import { arrange, placeStanding } from './arrange'
@@ -14,7 +14,7 @@ import { settleZones, zoneKey } from './zones'
 const fixturesAtMost = 2_000
 
 /** Turns what a reader has found into a plan, and asks what is open on the way. */
-export function planOf(draft: Draft, reading: Reading): HallPlan {
+export function planOf(draft: PlanDraft, reading: Reading): HallPlan {
   rejectLongNames(draft, reading)
   settleDoubles(draft, reading)
   if (hasPositions(draft)) {

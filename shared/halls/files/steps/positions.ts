@@ -1,7 +1,7 @@
 import { coordinate } from '../../coordinate'
 import { distance, type Point } from '../../seating-blocks'
-import { type Draft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
-import { type Box, boxOf, medianOf, move, Nearby, pairsOf } from '../geometry'
+import { type PlanDraft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
+import { type DraftBounds, boxOf, medianOf, move, Nearby, pairsOf } from '../geometry'
 import type { Reading } from '../reading'
 import { leaveOut } from './labels'
 
@@ -10,7 +10,7 @@ const spot = 0.45
 const sectionGap = 4
 
 /** Some programs write the same position for every seat. */
-export function hasPositions({ units, seats }: Draft): boolean {
+export function hasPositions({ units, seats }: PlanDraft): boolean {
   if (units !== 'own') return units === 'seats'
   return (
     groupsOf(seats, ({ section, x, y }) => `${section} ${x} ${y}`).length > seats.length / 2 ||
@@ -19,7 +19,7 @@ export function hasPositions({ units, seats }: Draft): boolean {
 }
 
 /** Sorts each row as its seats stand, and scales the drawing so that neighbours are 1 apart. */
-export function toSeatWidths(draft: Draft): void {
+export function toSeatWidths(draft: PlanDraft): void {
   const rows = rowsOf(draft.seats).map(asTheyStand)
   draft.seats = rows.flat()
   const stepsOf = (lines: readonly (readonly Point[])[]) =>
@@ -43,7 +43,7 @@ function asTheyStand(row: readonly DraftSeat[]): DraftSeat[] {
 }
 
 /** Rejects what lies outside the room that a plan has. */
-export function rejectFarAway(draft: Draft, reading: Reading): void {
+export function rejectFarAway(draft: PlanDraft, reading: Reading): void {
   const fits = ({ x, y }: Point) => Math.max(Math.abs(x), Math.abs(y)) <= (coordinate.maxValue ?? 0)
   const kept = (isKept: boolean, name: string, line?: number) => {
     if (!isKept) reading.reject('far-away', name, line)
@@ -65,7 +65,7 @@ function collisionsOf(seats: readonly DraftSeat[]) {
 }
 
 /** Moves sections that are drawn on top of others to the right, until they stand free. */
-export function partSections({ seats }: Draft, reading: Reading): void {
+export function partSections({ seats }: PlanDraft, reading: Reading): void {
   const across = collisionsOf(seats).filter(({ seat, under }) => seat.section !== under.section)
   const covering = groupsOf(across, ({ seat }) => seat.section).filter(group => group.length > 2)
   const names = new Set(covering.flat().flatMap(({ seat, under }) => [under.section, seat.section]))
@@ -82,11 +82,11 @@ export function partSections({ seats }: Draft, reading: Reading): void {
   }
 }
 
-const touch = (a: Box, b: Box) =>
+const touch = (a: DraftBounds, b: DraftBounds) =>
   a.left < b.right + 1 && b.left < a.right + 1 && a.top < b.bottom + 1 && b.top < a.bottom + 1
 
 /** Where two seats stand on one spot, moves the later one to the nearest free spot on its line. */
-export function partSeats(draft: Draft, reading: Reading): void {
+export function partSeats(draft: PlanDraft, reading: Reading): void {
   const covering = collisionsOf(draft.seats).map(({ seat }) => seat)
   const staysOverlapping = reading.questions.some(
     ({ id, answer }) => id === 'sections-overlap' && answer === 'keep',

@@ -2,14 +2,14 @@ import { UnreadableFile } from '../../../files/unreadable'
 import { newIdFor } from '../../ids'
 import { zonesAtMost } from '../../plan'
 import type { Zone } from '../../venue'
-import { type Draft, groupsOf } from '../draft'
+import { type PlanDraft, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 import { inCountingOrder, kindHintedBy } from '../words'
 
 export const zoneKey = (name = ''): string => name.trim().toLowerCase()
 
 /** Settles each seat's zone, and reads kinds from the zones' names. @returns the zones by `zoneKey` */
-export function settleZones({ seats, zones: declared }: Draft, reading: Reading): Map<string, Zone> {
+export function settleZones({ seats, zones: declared }: PlanDraft, reading: Reading): Map<string, Zone> {
   const known = new Set(declared?.map(({ name }) => zoneKey(name)))
   const unknown = declared ? seats.filter(seat => zoneKey(seat.zone) && !known.has(zoneKey(seat.zone))) : []
   const bare = seats.filter(seat => !zoneKey(seat.zone))
@@ -31,7 +31,7 @@ export function settleZones({ seats, zones: declared }: Draft, reading: Reading)
   return new Map(zones.map(zone => [zoneKey(zone.name), zone]))
 }
 
-function readKinds(seats: Draft['seats'], reading: Reading): void {
+function readKinds(seats: PlanDraft['seats'], reading: Reading): void {
   const unmarked = seats.filter(seat => !seat.marks?.kind)
   const telling = groupsOf(unmarked, seat => seat.zone).flatMap(group => {
     const kind = kindHintedBy(group[0].zone ?? '')

@@ -3,7 +3,7 @@ import { UnreadableFile } from '../../../files/unreadable'
 import type { Point } from '../../seating-blocks'
 import {
   checkSeatCount,
-  type Draft,
+  type PlanDraft,
   type DraftSeat,
   emptyDraft,
   groupsOf,
@@ -16,16 +16,16 @@ import type { Reading } from '../reading'
 import { isStageWord, rowNamedBy } from '../words'
 import { findRows, pitchOf } from './find-rows'
 import { addressOf, rowOfGroup, sectionNamer, withRowGroups } from './names'
-import { type Shape, sizeOf } from './shapes'
-import { numberTables, type Table, tablesOf } from './tables'
+import { type SvgShape, sizeOf } from './shapes'
+import { numberTables, type TableWithSeats, tablesOf } from './tables'
 
 /** Reads a drawing with one circle for each seat. Much larger circles with seats around them are tables. */
-export function readSvg(shapes: readonly Shape[], reading: Reading): Draft {
+export function readSvg(shapes: readonly SvgShape[], reading: Reading): PlanDraft {
   const { circles, size, larger } = seatShapes(shapes)
   checkSeatCount(circles.length)
   const drawn = withRowGroups(circles, group => findRows(group, pitchOf(group, size), down).length === 1)
   const sectionOf = sectionNamer(drawn)
-  const seats = new Map<DraftSeat, Shape>(
+  const seats = new Map<DraftSeat, SvgShape>(
     withoutCopies(drawn, size, reading).map(shape => {
       const { x, y, data } = shape
       const section = sectionOf(shape) ?? reading.names.section
@@ -50,7 +50,7 @@ export function readSvg(shapes: readonly Shape[], reading: Reading): Draft {
 }
 
 /** The drawing's texts, such as a key, that name nothing in the plan. */
-function unusedTexts(shapes: readonly Shape[], seats: readonly DraftSeat[]): string[] {
+function unusedTexts(shapes: readonly SvgShape[], seats: readonly DraftSeat[]): string[] {
   const names = seats.flatMap(({ section, row, label, zone = '' }) => [
     section,
     row,
@@ -67,10 +67,10 @@ const down = { x: 0, y: 1 }
 const copied = ({ x, y }: Point) => ({ x, y })
 
 /** The seats are the circles of the commonest size. A drawing without circles may use squares or paths. */
-function seatShapes(shapes: readonly Shape[]) {
+function seatShapes(shapes: readonly SvgShape[]) {
   const compact = shapes.filter(one => one.width > 0 && sizeOf(one) < 1.6 * Math.min(one.width, one.height))
   const circles = compact.filter(({ tag }) => tag === 'circle' || tag === 'ellipse')
-  const commonest = (some: readonly Shape[]) =>
+  const commonest = (some: readonly SvgShape[]) =>
     groupsOf(some, one => Math.round(8 * Math.log(sizeOf(one)))).sort((a, b) => b.length - a.length)[0] ?? []
   const others = commonest(compact)
   const candidates = others.length >= 8 && others.length > 4 * circles.length ? compact : circles
@@ -86,9 +86,9 @@ function seatShapes(shapes: readonly Shape[]) {
 }
 
 /** Drawing programs make it easy to paste a circle on top of itself, and some export its fill and its line apart. */
-function withoutCopies(drawn: readonly Shape[], size: number, reading: Reading): Shape[] {
-  const nearby = new Nearby<Shape>(size / 4)
-  const copies = new Set<Shape>()
+function withoutCopies(drawn: readonly SvgShape[], size: number, reading: Reading): SvgShape[] {
+  const nearby = new Nearby<SvgShape>(size / 4)
+  const copies = new Set<SvgShape>()
   for (const shape of drawn) {
     const under = nearby.around(shape)[0]
     if (under && (!addressOf(shape) || under.name === shape.name)) copies.add(shape)
@@ -101,12 +101,12 @@ function withoutCopies(drawn: readonly Shape[], size: number, reading: Reading):
 }
 
 /** The largest shape without seats that is called the stage or has that word on it. */
-function stageOf(shapes: readonly Shape[], seats: readonly Shape[]): Point[] | undefined {
+function stageOf(shapes: readonly SvgShape[], seats: readonly SvgShape[]): Point[] | undefined {
   const captions = shapes.filter(({ tag, name }) => tag === 'text' && isStageWord(name))
-  const isStage = ({ tag, name, groups, points }: Shape) =>
+  const isStage = ({ tag, name, groups, points }: SvgShape) =>
     tag !== 'text' &&
     ([name, ...groups].some(isStageWord) || captions.some(caption => isInside(caption, boxOf(points))))
-  const hasSeats = ({ points }: Shape) => {
+  const hasSeats = ({ points }: SvgShape) => {
     const box = boxOf(points)
     return seats.filter(seat => isInside(seat, box)).length > seats.length / 10
   }
@@ -116,7 +116,7 @@ function stageOf(shapes: readonly Shape[], seats: readonly Shape[]): Point[] | u
 }
 
 /** Labels the seats after their ids. @returns false if the drawing has no such ids, or they are not wanted */
-function takeAddresses(seats: ReadonlyMap<DraftSeat, Shape>, reading: Reading): boolean {
+function takeAddresses(seats: ReadonlyMap<DraftSeat, SvgShape>, reading: Reading): boolean {
   const named = [...seats].flatMap(([seat, shape]) => {
     const address = addressOf(shape)
     return address ? { seat, ...address, section: address.section ?? seat.section } : []
@@ -135,7 +135,7 @@ function takeAddresses(seats: ReadonlyMap<DraftSeat, Shape>, reading: Reading): 
 /** Labels the seats after where they stand. @returns them in the order of their rows */
 function byPosition(
   seats: readonly DraftSeat[],
-  tables: readonly Table[],
+  tables: readonly TableWithSeats[],
   size: number,
   stage: Point | undefined,
   reading: Reading,

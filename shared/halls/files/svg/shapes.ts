@@ -16,7 +16,7 @@ import type { Point } from '../../seating-blocks'
 import { boxOf, ellipse, middleOf, rectangle } from '../geometry'
 
 /** Something that an SVG draws, at its place on the page. `x` and `y` are its middle. */
-export interface Shape extends Point {
+export interface SvgShape extends Point {
   tag: string
   points: Point[]
   width: number
@@ -30,19 +30,19 @@ export interface Shape extends Point {
   data: Readonly<Record<string, string>>
 }
 
-export const sizeOf = ({ width, height }: Shape): number => Math.max(width, height)
+export const sizeOf = ({ width, height }: SvgShape): number => Math.max(width, height)
 
-type Inherited = Pick<Shape, 'fill' | 'groups' | 'data'> & { matrix: Matrix; depth: number }
+type Inherited = Pick<SvgShape, 'fill' | 'groups' | 'data'> & { matrix: Matrix; depth: number }
 
 const containers = new Set(['svg', 'g', 'a', 'switch', 'symbol'])
 const elementsAtMost = 5 * seatsAtMost
 const depthAtMost = 100
 
 /** The visible shapes of an SVG, with all transforms applied. @throws UnreadableFile */
-export function shapesOf(root: XmlElement): Shape[] {
+export function shapesOf(root: XmlElement): SvgShape[] {
   const styleOf = stylesOf(root)
   const byId = new Map(descendantsOf(root).map(element => [`#${element.attributes.id}`, element]))
-  const shapes: Shape[] = []
+  const shapes: SvgShape[] = []
   let visited = 0
   const visit = (element: XmlElement, outer: Inherited, usedAs?: string) => {
     // `use` can refer to itself, or multiply a drawing without end.

@@ -1,15 +1,15 @@
 import { distance, type Point } from '../../seating-blocks'
 import { type DraftSeat, groupsOf } from '../draft'
 import { Nearby, pairsOf } from '../geometry'
-import { type Shape, sizeOf } from './shapes'
+import { type SvgShape, sizeOf } from './shapes'
 
-export interface Table {
-  table: Shape
+export interface TableWithSeats {
+  table: SvgShape
   around: DraftSeat[]
 }
 
 /** Finds the large circles that have seats around them, and marks these seats. @param size the width of a seat */
-export function tablesOf(larger: readonly Shape[], seats: readonly DraftSeat[], size: number): Table[] {
+export function tablesOf(larger: readonly SvgShape[], seats: readonly DraftSeat[], size: number): TableWithSeats[] {
   const nearby = new Nearby(6 * size, larger)
   const tableOf = (seat: DraftSeat) =>
     nearby
@@ -25,8 +25,8 @@ export function tablesOf(larger: readonly Shape[], seats: readonly DraftSeat[], 
 }
 
 /** Tables are counted from the front and from the left; their seats clockwise, from the top or from a gap. */
-export function numberTables(tables: readonly Table[], back: Point, size: number): DraftSeat[] {
-  const depthOf = ({ table }: Table) => table.x * back.x + table.y * back.y
+export function numberTables(tables: readonly TableWithSeats[], back: Point, size: number): DraftSeat[] {
+  const depthOf = ({ table }: TableWithSeats) => table.x * back.x + table.y * back.y
   const inOrder = tables.toSorted((a, b) =>
     Math.abs(depthOf(a) - depthOf(b)) > size ? depthOf(a) - depthOf(b) : a.table.x - b.table.x,
   )

@@ -1,19 +1,19 @@
-import type { Line } from '../../../files/sheet'
-import type { Match } from '../column-looks'
-import type { Field } from '../fields'
+import type { SheetLine } from '../../../files/sheet'
+import type { ColumnMapping } from '../column-looks'
+import type { ImportField } from '../fields'
 
 /** A table with the field of each column. */
 export interface Matched {
   headings: readonly string[]
-  match: Match
-  rows: readonly Line[]
+  match: ColumnMapping
+  rows: readonly SheetLine[]
 }
 
-export const columnsOf = ({ match }: Matched, ...fields: Field[]): number[] =>
+export const columnsOf = ({ match }: Matched, ...fields: ImportField[]): number[] =>
   match.flatMap((field, n) => (field && fields.includes(field) ? n : []))
 
 /** A row with other texts in some of its cells. */
-export function withCells({ cells, ...line }: Line, changed: Iterable<readonly [number, string]>): Line {
+export function withCells({ cells, ...line }: SheetLine, changed: Iterable<readonly [number, string]>): SheetLine {
   const next = [...cells]
   for (const [n, cell] of changed) next[n] = cell
   return { ...line, cells: Array.from(next, cell => cell ?? '') }
@@ -22,8 +22,8 @@ export function withCells({ cells, ...line }: Line, changed: Iterable<readonly [
 /** It comes first, so that a row with too many cells still has too many. */
 export const withColumn = (
   { headings, match, rows }: Matched,
-  field: Field,
-  cellOf: (row: Line, n: number) => string,
+  field: ImportField,
+  cellOf: (row: SheetLine, n: number) => string,
   heading = '',
 ): Matched => ({
   headings: [heading, ...headings],

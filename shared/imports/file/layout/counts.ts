@@ -1,4 +1,4 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { sum } from '../../../orders/worth'
 import { partyIn } from '../cells'
 import type { Reading } from '../reading'
@@ -7,7 +7,7 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 /* A small number beside a party may count its tickets. */
 
 /** How many tickets a row seems to have. Several seats count as two. */
-function ticketsIn(table: Matched, { cells }: Line): number {
+function ticketsIn(table: Matched, { cells }: SheetLine): number {
   const counts = columnsOf(table, 'quantity', 'people').map(
     n => Number(cells[n]) || sum(partyIn(cells[n]).map(group => group.count)),
   )
@@ -20,12 +20,12 @@ export function withOnesCounted(table: Matched, reading: Reading): Matched {
     n,
     areCounts: table.rows.some(({ cells }) => /^([2-9]|\d+ of \d+)$/.test(cells[n] ?? '')),
   }))
-  const isOne = (row: Line, n: number) =>
+  const isOne = (row: SheetLine, n: number) =>
     ticketsIn(table, row) > 1 &&
     reading.askAbout('one-or-all', row.cells.filter(Boolean).slice(0, 3).join(' '), {
       about: table.headings[n],
     }).answer === 'one'
-  const counted = (row: Line) =>
+  const counted = (row: SheetLine) =>
     withCells(
       row,
       columns
@@ -39,7 +39,7 @@ export function withOnesCounted(table: Matched, reading: Reading): Matched {
 export function withRefundsCounted(table: Matched, reading: Reading): Matched {
   const [at = -1] = columnsOf(table, 'refunded')
   const refunded = table.rows.filter(({ cells }) => /[1-9]/.test(cells[at] ?? ''))
-  const mayBeCount = (row: Line) =>
+  const mayBeCount = (row: SheetLine) =>
     /^\d+$/.test(row.cells[at] ?? '') && Number(row.cells[at]) <= ticketsIn(table, row)
   if (/amount|value|[€£$]/i.test(table.headings[at] ?? '') || !refunded.every(mayBeCount)) return table
   if (!refunded.map(({ cells }) => reading.ask('refund-count', cells[at] ?? '')).includes('count'))

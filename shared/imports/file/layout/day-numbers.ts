@@ -1,4 +1,4 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
@@ -7,7 +7,7 @@ const [firstDayMs, dayMs] = [Date.parse('1899-12-30'), 86_400_000]
 /** A spreadsheet counts days, and may save that number in place of the date: `46752` is the last day of 2027. */
 export function withoutDayNumbers(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'start', 'soldAt', 'from', 'until', 'issuedAt', 'newsletterAt', 'leftAt')
-  function dated(row: Line): Line {
+  function dated(row: SheetLine): SheetLine {
     const days = columns.flatMap(n => {
       const cell = row.cells[n] ?? ''
       if (!/^[45]\d{4}$/.test(cell)) return []

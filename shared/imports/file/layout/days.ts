@@ -1,4 +1,4 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { dayIn, isDate, timeIn, withYear } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
@@ -47,7 +47,7 @@ function daysIn(cell: string): { start: string; end?: string }[] {
 }
 
 /** `26/27 June` at `7.30pm/3pm` may be two performances, or four. */
-function pairsIn(row: Line, dayAt: number, timeAt: number, reading: Reading): [number, string][][] {
+function pairsIn(row: SheetLine, dayAt: number, timeAt: number, reading: Reading): [number, string][][] {
   const [day = '', time = ''] = [row.cells[dayAt], row.cells[timeAt]]
   const [days, times] = [day ? daysIn(day) : [], time.split(/ ?[/,&;] ?| and /)]
   const starts = times.map(time => timeIn(time) ?? '')

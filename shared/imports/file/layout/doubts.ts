@@ -1,30 +1,30 @@
 import { folded } from '../../../base/folded'
-import type { Line } from '../../../files/sheet'
-import type { Kind } from '../../entries'
+import type { SheetLine } from '../../../files/sheet'
+import type { ImportKind } from '../../entries'
 import { flagIn } from '../cells'
 import { isDay, plain } from '../column-looks'
 import { dayIn, isDate } from '../dates'
-import type { Field } from '../fields'
-import type { QuestionId } from '../questions'
+import type { ImportField } from '../fields'
+import type { ImportQuestionId } from '../questions'
 import { type Reading, shortened } from '../reading'
 import { columnsOf, type Matched, withColumn } from './columns'
 
 /* No list of headings is complete. So a column that is not read may still speak against a row, and then the trial asks. */
 
-interface Doubt {
+interface AmbiguityRule {
   /** Words against a row: in a cell, or in the heading of a cell with a mark. */
   against: RegExp
   /** Further words that are against rows only in their title. */
   titles: RegExp
   /** Headings under which a no is against a row. */
   inFavour: RegExp
-  question: QuestionId
+  question: ImportQuestionId
   /** The answers are written into this field, except the one that leaves the row as it is. */
-  field: Field
+  field: ImportField
   cells: Record<string, string>
 }
 
-const ofCodes: Doubt = {
+const ofCodes: AmbiguityRule = {
   against:
     /\b(cancel+ed|void(ed)?|refund(ed)?|expired|blocked|frozen|suspended|stopped|(do not|don t) (accept|honou?r|use)|lost|stolen|replaced|re ?issued|exchanged|swapped|(un|never |not (yet )?)paid|bounced|closed|deleted|written off|storniert|gesperrt|abgelaufen)\b|^(redeem(ed)?|redemption|spen[dt]|used?( up)?|debit|eingelost|einlosung)$/,
   titles: /\b(missing|out of date|ended|finished|withdrawn|not issued|unsold)\b/,
@@ -35,7 +35,7 @@ const ofCodes: Doubt = {
   cells: { cancelled: 'yes' },
 }
 
-const doubts: Record<Kind, Doubt> = {
+const doubts: Record<ImportKind, AmbiguityRule> = {
   customers: {
     against:
       /\b(deceased|died|dead|the late|^late mrs?|exors|executors?|estate of|gone away|suppress(ed)?|bounced|cleaned|spam|undeliverable|unconfirmed|^pending$|unsubscribed|opt(ed)? out|do not|dnc|excluded?|erased|erasure|deleted|verstorben|gesperrt|abgemeldet)\b/,
@@ -81,7 +81,7 @@ const ofTitle =
   /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|seats|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
 
 /** Whether a row's one cell, such as `Used vouchers` or `Still to pay`, speaks against all rows below it. A name or a code does not. */
-function isTitleAgainst(cell: string, { against, titles }: Doubt): boolean {
+function isTitleAgainst(cell: string, { against, titles }: AmbiguityRule): boolean {
   const words = folded(cell)
   const left = (text: string) =>
     [titles, against].reduce((rest, pattern) => rest.replace(new RegExp(pattern, 'g'), ''), text)
@@ -95,7 +95,7 @@ const besideShows = (title: string, { venue }: Reading): string =>
   venue.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
 
 /** Whether a text that is known to be a title has a word against its rows, as `Returned to the box office` has. */
-function speaksAgainst(title: string, doubt: Doubt, reading: Reading): boolean {
+function speaksAgainst(title: string, doubt: AmbiguityRule, reading: Reading): boolean {
   const words = besideShows(title, reading).replace(
     /\b(excl\w*|without|net of|less|ohne|no (?=refund|return|exchang))\b.*/,
     '',
@@ -115,7 +115,7 @@ function ofCancelling(remark: string) {
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
 
 /** Gives what a cell under this heading says against its row, if anything. */
-export function objectionsUnder(heading: string, kind: Kind, { venue }: Reading) {
+export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Reading) {
   const { against, inFavour } = doubts[kind]
   const today = new Date(venue.nowMs).toISOString().slice(0, 10)
   const isAhead = (cell: string) => (dayIn(cell, 'day-first') ?? dayIn(cell, 'month-first') ?? '') > today
@@ -147,7 +147,7 @@ export function objectionsUnder(heading: string, kind: Kind, { venue }: Reading)
 
 /** Asks what each such remark means, and gives the rows their answers as a further column. @param titles those of the whole list */
 export function withDoubtsSettled(
-  kind: Kind,
+  kind: ImportKind,
   table: Matched,
   titles: readonly string[],
   reading: Reading,
@@ -169,7 +169,7 @@ export function withDoubtsSettled(
     }
   })
   const [states, marks] = [columnsOf(table, 'status'), columnsOf(table, 'isCancelled', 'isOptedOut')]
-  const isEnded = ({ cells }: Line) =>
+  const isEnded = ({ cells }: SheetLine) =>
     states.some(n => against.test(folded(cells[n] ?? ''))) || marks.some(n => isMark(cells[n] ?? ''))
   // Where each row has a state, a title such as `Sales and refunds` only says what the list has.
   const topTitle = titles.find(title =>
@@ -186,7 +186,7 @@ export function withDoubtsSettled(
       !namesShow(title) &&
       speaksAgainst(title, doubts[kind], reading))
   let blockTitle = topTitle && shortened(topTitle)
-  function settled(row: Line): string {
+  function settled(row: SheetLine): string {
     const { cells } = row
     const [title = '', ...more] = cells.filter(Boolean)
     if (more.length === 0 && table.match.length > 1) {

@@ -1,5 +1,5 @@
-import type { Line } from '../../../files/sheet'
-import type { Kind } from '../../entries'
+import type { SheetLine } from '../../../files/sheet'
+import type { ImportKind } from '../../entries'
 import { currencyIn } from '../cells'
 import { inCents } from '../column-looks'
 import { fieldNamed, replacingField } from '../columns'
@@ -8,13 +8,13 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 /* What a heading says about its cells, beyond their field. */
 
 /** A filled cell under `New date` replaces the row's date. */
-export function withNewValues(kind: Kind, table: Matched): Matched {
+export function withNewValues(kind: ImportKind, table: Matched): Matched {
   const columns = table.match.flatMap((field, n) =>
     field && replacingField(kind, table.headings[n] ?? '') === field
       ? { n, all: columnsOf(table, field) }
       : [],
   )
-  const replaced = (row: Line) =>
+  const replaced = (row: SheetLine) =>
     withCells(
       row,
       columns.flatMap(({ n, all }) => {
@@ -38,7 +38,7 @@ export function withCurrency(table: Matched): Matched {
 /** A database may count sums in cents, and then says so in the heading. */
 export function withoutCents(table: Matched): Matched {
   const columns = table.match.flatMap((field, n) => (field && inCents.test(table.headings[n] ?? '') ? n : []))
-  const converted = (row: Line) =>
+  const converted = (row: SheetLine) =>
     withCells(
       row,
       columns.flatMap(n =>
@@ -49,12 +49,12 @@ export function withoutCents(table: Matched): Matched {
 }
 
 /** A column that the manager has put into the notes keeps its heading there. */
-export function withNotesNamed(kind: Kind, table: Matched): Matched {
+export function withNotesNamed(kind: ImportKind, table: Matched): Matched {
   const { headings } = table
   const columns = columnsOf(table, 'notes').filter(
     n => headings[n] && fieldNamed(kind, headings[n]) !== 'notes',
   )
-  const named = (row: Line) =>
+  const named = (row: SheetLine) =>
     withCells(
       row,
       columns.filter(n => row.cells[n]).map(n => [n, `${headings[n]}: ${row.cells[n]}`] as const),

@@ -1,7 +1,7 @@
-import type { Kind } from '../../entries'
+import type { ImportKind } from '../../entries'
 import { periodIn } from '../column-looks'
 import type { Reading } from '../reading'
-import type { Table } from '../table'
+import type { ImportTable } from '../table'
 import { withAnswerDatesApart } from './answers'
 import { columnsOf, type Matched, withColumn } from './columns'
 import { withOnesCounted, withRefundsCounted } from './counts'
@@ -50,9 +50,9 @@ import {
 
 /** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
 export function asPlainRows(
-  kind: Kind,
+  kind: ImportKind,
   given: Matched,
-  { titles, sheet }: Pick<Table, 'titles' | 'sheet'>,
+  { titles, sheet }: Pick<ImportTable, 'titles' | 'sheet'>,
   reading: Reading,
 ): Matched {
   const through = (first: Matched, steps: ((table: Matched, reading: Reading) => Matched)[]) =>

@@ -1,5 +1,5 @@
 import { amountText } from '../../../base/money'
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { sum } from '../../../orders/worth'
 import { currencyIn, minorIn } from '../cells'
 import type { Reading } from '../reading'
@@ -14,15 +14,15 @@ export function withInstalmentsJoined(table: Matched, reading: Reading): Matched
   if (orderAt < 0 || columnsOf(table, 'paidSum').length !== 1) return table
   const ofPayment = columnsOf(table, 'paidSum', 'paidBy', 'isPaid', 'soldAt', 'outstanding')
   const mayDiffer = [...ofPayment, ...columnsOf(table, 'status', 'notes')]
-  const currencyOf = ({ cells }: Line) =>
+  const currencyOf = ({ cells }: SheetLine) =>
     currencyIn(cells[currencyAt] || (cells[paidAt] ?? '')) ?? reading.venue.currency
-  const minorAt = (row: Line, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
-  const bookings = new Map<string, [Line, ...Line[]]>()
+  const minorAt = (row: SheetLine, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
+  const bookings = new Map<string, [SheetLine, ...SheetLine[]]>()
   for (const row of table.rows.filter(({ cells }) => cells[orderAt])) {
     const key = JSON.stringify(table.match.map((field, n) => field && !mayDiffer.includes(n) && row.cells[n]))
     if (!bookings.get(key)?.push(row)) bookings.set(key, [row])
   }
-  const joined = new Map<Line, Line[]>()
+  const joined = new Map<SheetLine, SheetLine[]>()
   for (const rows of bookings.values()) {
     const [first, ...more] = rows
     const last = more.at(-1)

@@ -1,4 +1,4 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { isSum } from '../column-looks'
 import { isDate } from '../dates'
 import type { Reading } from '../reading'
@@ -14,7 +14,7 @@ export function withCrosses(table: Matched): Matched {
     const has = (mark: RegExp) => table.rows.some(({ cells }) => mark.test(cells[n] ?? ''))
     return has(/^[✓✔☑✅√]/) ? [[n, '✗'] as const] : has(/^(y|yes|j|ja)$/i) ? [[n, 'x?'] as const] : []
   })
-  const crossed = (row: Line) =>
+  const crossed = (row: SheetLine) =>
     withCells(
       row,
       crosses.filter(([n]) => isX(row.cells[n])),
@@ -44,7 +44,7 @@ export function withDaysOfUse(table: Matched, reading: Reading): Matched {
     const isSettled = /amount|value|betrag|[€£$]|date|datum|\b(on|am)$/i.test(table.headings[n] ?? '')
     return isSettled || (hasSums && !hasDays) ? [] : { n, isMixed: hasSums }
   })
-  const settled = (row: Line) =>
+  const settled = (row: SheetLine) =>
     withCells(
       row,
       doubts.flatMap(({ n, isMixed }) => {

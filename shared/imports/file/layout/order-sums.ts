@@ -1,5 +1,5 @@
 import { amountText } from '../../../base/money'
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { sharesOf } from '../../../seasons/shares'
 import { currencyIn, minorIn } from '../cells'
 import { plain } from '../column-looks'
@@ -11,12 +11,12 @@ import { columnsOf, type Matched, withCells } from './columns'
 import { performance } from './repeated'
 
 /** The rows of each order, by its number. A list without numbers has an order for each buyer and performance, if it names seats or barcodes. */
-export function rowsByOrder(table: Matched): Map<string | number, Line[]> {
+export function rowsByOrder(table: Matched): Map<string | number, SheetLine[]> {
   const [numberAt = -1] = columnsOf(table, 'order')
   const isByBuyer = numberAt < 0 && columnsOf(table, 'seat', 'barcode').length > 0
   const buyer = isByBuyer ? columnsOf(table, 'name', 'firstName', 'lastName', 'email') : []
   const occasion = columnsOf(table, ...performance, 'soldAt')
-  const byNumber = new Map<string | number, Line[]>()
+  const byNumber = new Map<string | number, SheetLine[]>()
   for (const row of table.rows) {
     const textOf = (columns: number[]) => columns.flatMap(n => row.cells[n] || []).join(' ')
     const isNamed = textOf(buyer) && !isNobody(textOf(buyer))
@@ -32,20 +32,20 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]
   if (sumAt === undefined) return table
   const byNumber = rowsByOrder(table)
-  const sumsIn = (rows: readonly Line[], at: number) => [
+  const sumsIn = (rows: readonly SheetLine[], at: number) => [
     ...new Set(rows.flatMap(({ cells }) => cells[at] || [])),
   ]
   const several = [...byNumber.values()].filter(rows => rows.length > 1)
   if (several.length === 0 || several.some(rows => sumsIn(rows, sumAt).length > 1)) return table
 
-  const countsOf = (rows: readonly Line[]) => rows.map(({ cells }) => Number(cells[countAt]) || 1)
-  const sumOf = (rows: readonly Line[], at: number) => {
+  const countsOf = (rows: readonly SheetLine[]) => rows.map(({ cells }) => Number(cells[countAt]) || 1)
+  const sumOf = (rows: readonly SheetLine[], at: number) => {
     const [cell = '', other] = sumsIn(rows, at)
     const currency = currencyIn(rows[0]?.cells[currencyAt] || cell) ?? reading.venue.currency
     return { currency, minor: other ? undefined : minorIn(cell, currency) }
   }
   /** How many different prices the tickets have, if each sum is that of these rows. */
-  const pricesIf = (groups: readonly (readonly Line[])[]) =>
+  const pricesIf = (groups: readonly (readonly SheetLine[])[]) =>
     new Set(
       groups.map(rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, count) => all + count)),
     ).size
@@ -55,7 +55,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   const fewerPrices = pricesIf(table.rows.map(row => [row])) - pricesIf([...byNumber.values()])
   if (!isLikely && fewerPrices < 0) return table
   const question = { usual: isLikely ? 'order' : 'row', isInDoubt: !isLikely && fewerPrices > 0 }
-  const shared = new Map<Line, Line>()
+  const shared = new Map<SheetLine, SheetLine>()
   for (const [number, rows] of [...byNumber].filter(([, own]) => own.length > 1)) {
     const example = `${String(number).split(', ')[0]}: ${sumsIn(rows, sumAt)}`
     if (reading.askAbout('sum-of', example, question).answer === 'row') continue
@@ -90,7 +90,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
 export function withoutOrderCounts(table: Matched): Matched {
   const [[countAt = -1], [seatAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'seat')]
   const orders = [...rowsByOrder(table).values()]
-  const isRepeated = (rows: readonly Line[]) =>
+  const isRepeated = (rows: readonly SheetLine[]) =>
     rows.every(({ cells }) => Number(cells[countAt]) === rows.length && /^\D*\d+$/.test(cells[seatAt] ?? ''))
   return orders.some(rows => rows.length > 1) && orders.every(isRepeated)
     ? { ...table, rows: table.rows.map(row => withCells(row, [[countAt, '']])) }

@@ -4,14 +4,14 @@ import { currencyIn, minorIn } from '../cells'
 import { wordsIn } from '../column-looks'
 import { fieldNamed } from '../columns'
 import { isDate, isMonth, isWeekday } from '../dates'
-import { dateParts, type Field, paymentParts } from '../fields'
+import { dateParts, type ImportField, paymentParts } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** Where all columns of a field are its parts, the first gets what they say together. */
 function joinedBy(
   table: Matched,
-  field: Field,
+  field: ImportField,
   isPart: (words: string) => boolean,
   join: (cells: string[]) => string,
 ): Matched {

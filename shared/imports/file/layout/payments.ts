@@ -1,5 +1,5 @@
 import { amountText } from '../../../base/money'
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { sum } from '../../../orders/worth'
 import { sharesOf } from '../../../seasons/shares'
 import { currencyIn, minorIn } from '../cells'
@@ -87,16 +87,16 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const [priceAt = -1, countAt = -1, currencyAt = -1] = (['price', 'quantity', 'currency'] as const).map(
     field => columnsOf(table, field)[0],
   )
-  const currencyOf = ({ cells }: Line) =>
+  const currencyOf = ({ cells }: SheetLine) =>
     currencyIn(cells[currencyAt] || (cells[priceAt] ?? '')) ?? reading.venue.currency
-  const minorAt = (row: Line, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
-  const worthOf = (row: Line) => (minorAt(row, priceAt) ?? 0) * (Number(row.cells[countAt]) || 1)
+  const minorAt = (row: SheetLine, at: number) => minorIn(row.cells[at] ?? '', currencyOf(row))
+  const worthOf = (row: SheetLine) => (minorAt(row, priceAt) ?? 0) * (Number(row.cells[countAt]) || 1)
   const orders = [...rowsByOrder(table)].filter(([, rows]) => rows.length > 1 && rows.some(worthOf))
-  const shared = new Map<Line, Line>()
+  const shared = new Map<SheetLine, SheetLine>()
   const mayBeOrders = (at: number) => !/share|each|per ticket/i.test(table.headings[at] ?? '')
   const hasOrderSum = table.headings.some(heading => orderSumHeadings.test(plain(heading)))
   const states = columnsOf(table, 'status')
-  const isPartRefunded = ({ cells }: Line) => states.some(n => /^part\w* ?refund/i.test(cells[n] ?? ''))
+  const isPartRefunded = ({ cells }: SheetLine) => states.some(n => /^part\w* ?refund/i.test(cells[n] ?? ''))
   for (const at of columnsOf(table, 'paidSum', 'outstanding', 'refunded').filter(mayBeOrders)) {
     const isRefund = table.match[at] === 'refunded'
     const sums = orders.map(([number, rows]) => {
@@ -104,7 +104,7 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
       return { number, rows, minor, isOne: other === undefined }
     })
     // One ticket's price is a usual deposit or refund too.
-    const isOneTicket = ({ cells }: Line) =>
+    const isOneTicket = ({ cells }: SheetLine) =>
       cells[at] &&
       (isRefund
         ? !states.some(n => /refund|cancel|void|storn|erstatt/i.test(cells[n] ?? ''))

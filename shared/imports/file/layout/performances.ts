@@ -1,6 +1,6 @@
 import { folded } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { dayIn, isDate, withYear } from '../dates'
 import type { Reading } from '../reading'
 import { areAlike } from '../tickets/performances'
@@ -11,17 +11,17 @@ const timeOfDay = /[ ,(-]+(mat(inee)?|eve(ning)?)\)?$/i
 
 const isWhen = (text: string) => isDate(text.replace(timeOfDay, ''))
 
-const textOf = ({ cells }: Line) => cells.filter(Boolean).join(' ')
+const textOf = ({ cells }: SheetLine) => cells.filter(Boolean).join(' ')
 
 /** A list without a column for the performance may name it above its rows, and another one further down. */
-export function withTitles(table: Matched, titles: readonly Line[], { venue }: Reading): Matched {
+export function withTitles(table: Matched, titles: readonly SheetLine[], { venue }: Reading): Matched {
   const isNamed = (text: string) =>
     [text, apart(text.replace(timeOfDay, '')).name].some(said =>
       venue.performances.some(({ name }) => areAlike(name, said)),
     )
   const isSeat = (cell = '', n: number) =>
     table.match[n] === 'seat' && /^(\p{L}+ )?\p{L}{0,2} ?\d+$/u.test(cell)
-  const isTitle = ({ cells }: Line) =>
+  const isTitle = ({ cells }: SheetLine) =>
     table.match.length > 2 && cells.filter(Boolean).length === 1 && !cells.some(isSeat)
   const titleIn = (texts: readonly string[]) => {
     const name = texts.findLast(isNamed) ?? texts.findLast(text => !isWhen(text)) ?? ''

@@ -1,11 +1,11 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** A programme may have a row for each price of a performance. None of them is its one price, so each row gets them all. */
 export function withPricesTogether(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'price')
   const naming = columnsOf(table, 'name', 'production', 'start', 'time', 'location')
-  const keyOf = ({ cells }: Line) => JSON.stringify(naming.map(n => cells[n]))
+  const keyOf = ({ cells }: SheetLine) => JSON.stringify(naming.map(n => cells[n]))
   const prices = new Map<string, Set<string>>()
   for (const row of table.rows)
     if (row.cells[at])

@@ -1,4 +1,4 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { isDate } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
@@ -14,7 +14,7 @@ const daysOff = new RegExp(
 export function withNotesListed(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [nameAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'name', 'production')]
   const notes = columnsOf(table, 'notes')
-  function listed(row: Line, n: number): Line {
+  function listed(row: SheetLine, n: number): SheetLine {
     const [note, day = ''] = [row.cells[n], row.cells[dayAt]]
     if (!note) return row
     const isRun =

@@ -1,19 +1,19 @@
-import type { Line } from '../../../files/sheet'
-import type { Field } from '../fields'
+import type { SheetLine } from '../../../files/sheet'
+import type { ImportField } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
 /** A row in which the columns of `when` are all empty has these fields from the row above. */
 interface Repeated {
-  needs: Field[]
-  when: Field[]
-  fields: Field[]
+  needs: ImportField[]
+  when: ImportField[]
+  fields: ImportField[]
   /** Empty cells may as well be unknown, so somebody must say. */
   isInDoubt?: true
 }
 
-export const performance: Field[] = ['event', 'eventId', 'start', 'time']
-const buyer: Field[] = ['oldId', 'name', 'firstName', 'lastName', 'email', 'phone']
+export const performance: ImportField[] = ['event', 'eventId', 'start', 'time']
+const buyer: ImportField[] = ['oldId', 'name', 'firstName', 'lastName', 'email', 'phone']
 export const ofPerformance: Repeated = { needs: performance, when: performance, fields: performance }
 export const ofOrder: Repeated = {
   needs: ['order', ...buyer],
@@ -47,7 +47,7 @@ export const ofProduction: Repeated = {
 export const ofDay: Repeated = { needs: ['time'], when: ['start'], fields: ['start'], isInDoubt: true }
 
 /** The manager has said of these rows that they are as the row above. */
-const filled = new WeakSet<Line>()
+const filled = new WeakSet<SheetLine>()
 
 export function filledDown(
   table: Matched,
@@ -56,9 +56,9 @@ export function filledDown(
 ): Matched {
   if (columnsOf(table, ...needs).length === 0) return table
   const [empty, repeated] = [columnsOf(table, ...when), columnsOf(table, ...fields)]
-  const hasCell = ({ cells }: Line, columns: readonly number[]) => columns.some(n => cells[n])
+  const hasCell = ({ cells }: SheetLine, columns: readonly number[]) => columns.some(n => cells[n])
   const [seats, placed] = [columnsOf(table, 'seat'), columnsOf(table, 'seat', 'row', 'area', ...performance)]
-  let above: Line | undefined
+  let above: SheetLine | undefined
   const rows = table.rows.map(row => {
     if (hasCell(row, empty)) above = row
     const { cells = [] } = above ?? {}
@@ -78,7 +78,7 @@ export function filledDown(
         'alone'
     )
       return row
-    const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as Field)))
+    const lacking = repeated.filter(n => !hasCell(row, columnsOf(table, table.match[n] as ImportField)))
     const whole = withCells(
       row,
       lacking.map(n => [n, cells[n] ?? ''] as const),

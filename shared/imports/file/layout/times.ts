@@ -1,4 +1,4 @@
-import type { Line } from '../../../files/sheet'
+import type { SheetLine } from '../../../files/sheet'
 import { dayIn, timeIn } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
@@ -31,7 +31,7 @@ export function withoutTimesOfDay(table: Matched): Matched {
 /** Times without the words that add nothing, as in `8pm sharp`. A time for certain weekdays joins the usual one. */
 export function withPlainTimes(table: Matched): Matched {
   const columns = columnsOf(table, 'time')
-  const plainAt = ({ cells }: Line, n: number) =>
+  const plainAt = ({ cells }: SheetLine, n: number) =>
     (cells[n] ?? '')
       .replace(/^(eves?|evenings?|nightly|starts?):? (?=\d)| (nightly|daily|sharp|prompt|start)\b/gi, '')
       .replace(/[;,] (?:plus )?mat(?:inee)?s? ((?:on )?\D+?):? (?=\d)/i, ' & $1 mat ')
@@ -148,11 +148,11 @@ export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
 /** A row with several times, in one cell or in columns such as `Matinee` and `Evening`, is a performance for each. */
 export function withOneTimeEach(table: Matched): Matched {
   const columns = columnsOf(table, 'time')
-  const textsIn = ({ cells }: Line) =>
+  const textsIn = ({ cells }: SheetLine) =>
     columns.flatMap(
       n => cells[n]?.split(/ ?[&+;,/\n] ?(?=\d{3}|\d\d?[^\d\s]|\d\d? ?[apU])| (?:and|und) /) ?? [],
     )
-  function spansIn(row: Line) {
+  function spansIn(row: SheetLine) {
     const spans = [...new Set(textsIn(row))].filter(Boolean).map(spanIn)
     // A cell that is rejected must be quoted whole.
     const isUnread = spans.length > 1 && spans.some(({ start }) => /\p{L}{3}/u.test(start) && !timeIn(start))
@@ -164,7 +164,7 @@ export function withOneTimeEach(table: Matched): Matched {
 /** Makes a row of each span that a row has in these columns. */
 export function spread(
   table: Matched,
-  spansIn: (row: Line) => { start: string; end?: string }[],
+  spansIn: (row: SheetLine) => { start: string; end?: string }[],
   columns: number[],
 ): Matched {
   const rows = table.rows.flatMap(row => {

@@ -1,9 +1,9 @@
 import { flagIn } from '../cells'
-import { type Columns, isDay, type Match, mostAre, plain, samplesOf } from '../column-looks'
-import type { Field } from '../fields'
+import { type ColumnSamples, isDay, type ColumnMapping, mostAre, plain, samplesOf } from '../column-looks'
+import type { ImportField } from '../fields'
 
 /** The cases in which a heading alone misleads. It changes `match`, as all functions of this folder do. */
-export function refineCustomers(table: Columns, match: Match): void {
+export function refineCustomers(table: ColumnSamples, match: ColumnMapping): void {
   const find = (fits: (heading: string, samples: string[], n: number) => boolean) =>
     table.headings.findIndex(
       (heading, n) => samplesOf(table, n).length > 0 && fits(plain(heading), samplesOf(table, n), n),
@@ -12,7 +12,7 @@ export function refineCustomers(table: Columns, match: Match): void {
   const hasName = match.some(field => field === 'name' || field === 'firstName' || field === 'lastName')
   const isStreet = (n: number) =>
     match[n] === 'address' && !mostAre(samplesOf(table, n), cell => /\d/.test(cell))
-  const better: [Field, number][] = [
+  const better: [ImportField, number][] = [
     ['firstName', find(heading => /^initials?$/.test(heading) && match.includes('lastName'))],
     [
       'houseNumber',

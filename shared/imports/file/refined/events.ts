@@ -1,25 +1,25 @@
 import { flagIn } from '../cells'
 import {
   beginsWithTime,
-  type Columns,
-  type Match,
+  type ColumnSamples,
+  type ColumnMapping,
   mostAre,
   plain,
   replacedBy,
   samplesOf,
 } from '../column-looks'
-import { type Field, showings } from '../fields'
+import { type ImportField, showings } from '../fields'
 
 import { headCountIn } from './head-count'
 
 /** Of several columns for one of these fields, the one with the best heading is read. Showings are all read. */
-const bestHeadings: [Field<'events'>, RegExp[]][] = [
+const bestHeadings: [ImportField<'events'>, RegExp[]][] = [
   ['name', [/title|titel/, /^(?!name$)/]],
   ['time', [showings, /perf|show|curtain/]],
   ['price', [/ticket|adult|full|standard/, /pri[cs]e|preis/, /^(?!cost$)/]],
 ]
 
-export function refineEvents(table: Columns, match: Match): void {
+export function refineEvents(table: ColumnSamples, match: ColumnMapping): void {
   const headings = table.headings.map(plain)
   for (const [n, heading] of headings.entries()) {
     const samples = samplesOf(table, n)

@@ -1,8 +1,8 @@
-import { type Columns, isDay, isSum, type Match, mostAre, periodIn, plain, samplesOf } from '../column-looks'
+import { type ColumnSamples, isDay, isSum, type ColumnMapping, mostAre, periodIn, plain, samplesOf } from '../column-looks'
 import { dayIn, isNamedDay, isPeriod, lastDayOf } from '../dates'
 import { headingsOf } from '../fields'
 
-export function refineGiftCards(table: Columns, match: Match): void {
+export function refineGiftCards(table: ColumnSamples, match: ColumnMapping): void {
   const headings = table.headings.map(plain)
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)

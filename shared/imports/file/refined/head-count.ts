@@ -1,9 +1,9 @@
 import { sum } from '../../../orders/worth'
-import { type Columns, mostAre, plain, sampleRows } from '../column-looks'
+import { type ColumnSamples, mostAre, plain, sampleRows } from '../column-looks'
 import { headingsOf } from '../fields'
 
 /** Columns such as `Adults` and `Children` are counts if a further column is their total. @returns those, and that one */
-export function headCountIn(table: Columns): { people: number[]; totalAt: number } {
+export function headCountIn(table: ColumnSamples): { people: number[]; totalAt: number } {
   const headings = table.headings.map(plain)
   const people = headings.flatMap((heading, n) => (headingsOf.tickets.people.test(heading) ? n : []))
   const rows = table.rows.slice(0, sampleRows).filter(({ cells }) => people.some(n => cells[n]))

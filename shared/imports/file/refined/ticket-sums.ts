@@ -1,11 +1,11 @@
 import { inFigures, minorIn } from '../cells'
-import { type Columns, isSum, type Match, mostAre, plain, samplesOf, wordsIn } from '../column-looks'
+import { type ColumnSamples, isSum, type ColumnMapping, mostAre, plain, samplesOf, wordsIn } from '../column-looks'
 import { headingsOf, paymentParts, sumHeadings } from '../fields'
 
 const isDiscount = (cell: string) => isSum(inFigures(cell).replace(/%?( off)?$/i, ''))
 
 /** Without another sum, `Due` before the column of payments is the price, and not what is left of it. */
-export function refineDue(table: Columns, match: Match): void {
+export function refineDue(table: ColumnSamples, match: ColumnMapping): void {
   const at = table.headings.findIndex(heading => /^(amount|total)?(due|topay)$/.test(plain(heading)))
   const paidAt = match.findIndex(field => field === 'isPaid' || field === 'paidSum')
   const minorOf = (cell = '') => minorIn(cell, 'EUR') ?? 0
@@ -15,7 +15,7 @@ export function refineDue(table: Columns, match: Match): void {
 }
 
 /** Beside a gross sum and a discount, the net sum is what the guest has paid, unless it is net of tax or a commission. */
-export function refineDiscounted(table: Columns, match: Match): void {
+export function refineDiscounted(table: ColumnSamples, match: ColumnMapping): void {
   const headings = table.headings.map(plain)
   const sumAt = match.indexOf('total')
   const discountAt = headings.findIndex(heading => headingsOf.tickets.discount.test(heading))
@@ -32,7 +32,7 @@ export function refineDiscounted(table: Columns, match: Match): void {
 }
 
 /** Beside a commission, a sum may be what the agency pays on. It is not, if a row with a commission has its whole price there. */
-export function isNetOfCommission({ headings, rows }: Columns, match: Match, sumAt: number): boolean {
+export function isNetOfCommission({ headings, rows }: ColumnSamples, match: ColumnMapping, sumAt: number): boolean {
   const [priceAt, commissionAt] = [
     match.indexOf('price'),
     headings.findIndex(heading => /commission|provision/.test(plain(heading))),
@@ -45,7 +45,7 @@ export function isNetOfCommission({ headings, rows }: Columns, match: Match, sum
 }
 
 /** A discount is read only beside a price that may be the one before it. */
-export function matchDiscount(table: Columns, match: Match): void {
+export function matchDiscount(table: ColumnSamples, match: ColumnMapping): void {
   if (!/^(?!.*paid)./.test(plain(table.headings[match.indexOf('price')] ?? ''))) return
   for (const [n, heading] of table.headings.entries())
     if (headingsOf.tickets.discount.test(plain(heading)) && mostAre(samplesOf(table, n), isDiscount))
@@ -55,7 +55,7 @@ export function matchDiscount(table: Columns, match: Match): void {
 const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/
 
 /** Beside a ticket's face value, a lower price that the guest has paid is the one that counts. A higher one has fees in it. */
-export function preferPricePaid(table: Columns, match: Match): void {
+export function preferPricePaid(table: ColumnSamples, match: ColumnMapping): void {
   const isPaid = (n: number) => paidPrice.test(wordsIn(table.headings[n] ?? ''))
   const at = match.findIndex((field, n) => field === 'price' && !isPaid(n))
   const isBeside = (n: number) => table.rows.every(({ cells }) => cells[at] || !cells[n])
@@ -74,7 +74,7 @@ export function preferPricePaid(table: Columns, match: Match): void {
 }
 
 /** Beside a column for all that was paid, those for its parts are not read. */
-export function preferWholePayment({ headings }: Columns, match: Match): void {
+export function preferWholePayment({ headings }: ColumnSamples, match: ColumnMapping): void {
   const parts = match.flatMap((field, n) =>
     field === 'paidSum' && paymentParts.test(wordsIn(headings[n] ?? '')) ? n : [],
   )
@@ -83,7 +83,7 @@ export function preferWholePayment({ headings }: Columns, match: Match): void {
 }
 
 /** Of several sums, that of the tickets counts. Beside a discount, a tax or a fee it is the total, because a subtotal lacks those. */
-export function preferTotal({ headings }: Columns, match: Match): void {
+export function preferTotal({ headings }: ColumnSamples, match: ColumnMapping): void {
   const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
   const isAdjusted =
     match.includes('fee') || headings.some(heading => /^(discount|rabatt|vat|tax|mwst)/.test(plain(heading)))

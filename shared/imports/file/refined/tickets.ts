@@ -1,13 +1,13 @@
 import { flagIn, minorIn } from '../cells'
 import {
   areCounts,
-  type Columns,
+  type ColumnSamples,
   isClock,
   isDay,
   isMoney,
   isSalutation,
   isSum,
-  type Match,
+  type ColumnMapping,
   plain,
   sampleRows,
   samplesOf,
@@ -42,7 +42,7 @@ const isOfExtras = (heading: string, samples: readonly string[]) =>
   samples.some(isMoney)
 
 /** Lists of tickets have many columns, and the same heading means different things in different systems. */
-export function refineTickets(table: Columns, match: Match): void {
+export function refineTickets(table: ColumnSamples, match: ColumnMapping): void {
   const headings = table.headings.map(plain)
   const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
   for (const [n, field] of match.entries()) {
@@ -164,7 +164,7 @@ const countsWithinOrders = (cells: readonly string[]) =>
   cells.every(cell => /^\d\d?$/.test(cell)) && cells.filter(cell => cell === '1').length > 1
 
 /** The number of a row's tickets may stand under `Total`, or under `Seats` if each sum is so many times one price. */
-function refineCounts(table: Columns, match: Match): void {
+function refineCounts(table: ColumnSamples, match: ColumnMapping): void {
   if (match.includes('quantity')) return
   const { totalAt } = headCountIn(table)
   const seatsAt = table.headings.findIndex(heading => /^(seats|platze)$/.test(plain(heading)))

@@ -1,7 +1,7 @@
-import { type Columns, type Match, mostAre, samplesOf } from '../column-looks'
+import { type ColumnSamples, type ColumnMapping, mostAre, samplesOf } from '../column-looks'
 
 /** Beside a column with the discount's figures, `Offer` is its name. */
-export function refineVouchers(table: Columns, match: Match): void {
+export function refineVouchers(table: ColumnSamples, match: ColumnMapping): void {
   const columns = match.flatMap((field, n) => (field === 'discount' ? n : []))
   const figuresAt = columns.find(n =>
     mostAre(samplesOf(table, n), cell => /^\W{0,2}\d\S*( ?%)?( off)?$/i.test(cell)),

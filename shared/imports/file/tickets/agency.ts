@@ -1,10 +1,10 @@
-import { type Entry, halfDayMs } from '../../entries'
+import { type ImportEntry, halfDayMs } from '../../entries'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
 
-type Sold = Entry<'tickets'>
+type AgencySaleEntry = ImportEntry<'tickets'>
 
-export function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] {
+export function agencyOf(reading: Reading, { agencies }: Meant): AgencySaleEntry['agency'] {
   const { performances } = reading.venue
   if (!performances.some(performance => performance.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
   const all = () => [...new Set(performances.flatMap(performance => performance.agencies))]
@@ -18,7 +18,7 @@ export function agencyOf(reading: Reading, { agencies }: Meant): Sold['agency'] 
 }
 
 /** Takes the word "final" off the rows for which it does not hold. A list is not in while one of its guests has no ticket. */
-export function settleFinal(entries: readonly Sold[], reading: Reading, hasRejected: boolean): void {
+export function settleFinal(entries: readonly AgencySaleEntry[], reading: Reading, hasRejected: boolean): void {
   const { performances, nowMs } = reading.venue
   const listed = new Set(entries.flatMap(entry => (entry.agency?.isFinal ? [entry.performance] : [])))
   const [, ...later] = performances

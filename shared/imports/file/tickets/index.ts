@@ -1,7 +1,7 @@
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import { minorIn } from '../cells'
 import { Rejection } from '../rejection'
-import type { Reader, Row } from '../row'
+import type { RowReader, Row } from '../row'
 import { settleFinal } from './agency'
 import { nameIn } from './notices'
 import { finishedOrder, orderFinder } from './orders'
@@ -12,12 +12,12 @@ import { seatCount, seatsSaid } from './seats'
 import { isComp, isPartRefunded, isReturn, stateOf } from './state'
 import { sumFinder } from './sums'
 
-type Sold = Entry<'tickets'>
-type TicketRow = Row<'tickets'>
+type TicketSaleEntry = ImportEntry<'tickets'>
+type TicketFileRow = Row<'tickets'>
 
 const discounts = /\b(discount|promo|coupon|rabatt|nachlass)/i
 
-export const ticketReader: Reader<'tickets', Sold> = {
+export const ticketReader: RowReader<'tickets', TicketSaleEntry> = {
   dates: ['start', 'soldAt'],
   sums: ['price', 'total', 'paidSum'],
 
@@ -30,7 +30,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     const read = saleReader(reading, rows, { sumOf, performanceOf, orderOf })
 
     /** The performance of a row that cannot come in, as the proof names it. */
-    function nameOf(row: TicketRow): string {
+    function nameOf(row: TicketFileRow): string {
       try {
         const meant = performanceOf(row)
         return meant ? dated(meant, reading.venue.timeZone) : performanceSaid(row)
@@ -44,7 +44,7 @@ export const ticketReader: Reader<'tickets', Sold> = {
     return given => {
       const reversal = given.reversed(['quantity', 'people', 'price', 'total', 'paidSum'])
       const row = reversal ?? given
-      let state: Sold['state'] | undefined
+      let state: TicketSaleEntry['state'] | undefined
       const sale = {
         performance: performanceSaid(row),
         tickets: 1,

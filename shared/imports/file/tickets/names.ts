@@ -1,13 +1,13 @@
 import { noRow } from '../../../halls/place-label'
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import type { VenueTerms } from '../../venue-terms'
 
-type Sold = Entry<'tickets'>
+type NamedSaleEntry = ImportEntry<'tickets'>
 
 const byId = new WeakMap<VenueTerms, Map<string, VenueTerms['performances'][number]>>()
 
 /** An entry's performance, with its areas. */
-export function performanceOf({ performance }: Pick<Sold, 'performance'>, venue: VenueTerms) {
+export function performanceOf({ performance }: Pick<NamedSaleEntry, 'performance'>, venue: VenueTerms) {
   if (typeof performance !== 'string') {
     const { hallId, layoutId } = performance.plan ?? {}
     const layout = venue.layouts.find(({ plan }) => plan.hallId === hallId && plan.layoutId === layoutId)
@@ -19,7 +19,7 @@ export function performanceOf({ performance }: Pick<Sold, 'performance'>, venue:
 }
 
 /** The area, row and seat of one of an entry's tickets, as far as it has them. */
-export function placeOf(entry: Sold, ticket: number, venue: VenueTerms): (string | undefined)[] {
+export function placeOf(entry: NamedSaleEntry, ticket: number, venue: VenueTerms): (string | undefined)[] {
   const { areaId, slot } = entry.tickets[ticket] ?? {}
   const area = performanceOf(entry, venue).areas.find(area => area.areaId === areaId)
   for (const { label, seats } of venue.sections[area?.sectionId ?? ''] ?? []) {
@@ -29,5 +29,5 @@ export function placeOf(entry: Sold, ticket: number, venue: VenueTerms): (string
   return [area?.name, undefined, undefined]
 }
 
-export const placeText = (entry: Sold, ticket: number, venue: VenueTerms): string =>
+export const placeText = (entry: NamedSaleEntry, ticket: number, venue: VenueTerms): string =>
   placeOf(entry, ticket, venue).filter(Boolean).join(' ')

@@ -1,7 +1,7 @@
 import { amountText } from '../../../base/money'
 import { shortestScan } from '../../../codes/shortest-scan'
 import { sum } from '../../../orders/worth'
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import { minorIn } from '../cells'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
@@ -10,19 +10,19 @@ import { isSoldAhead } from './orders'
 import { dated, type Meant } from './performances'
 import { isCalledPartPaid, isPartRefunded, wasScanned } from './state'
 
-type TicketRow = Row<'tickets'>
+type TicketNoticeRow = Row<'tickets'>
 
 /** The name of a price that may admit more than one guest. */
 export const forSeveral =
   /\b(famil\w+|admits? (\d+|two|three|four)|couple|pair|double|duo|table|(group|party|box|booth|ticket) (of|for) \w+|\d for \d|\d+ (people|persons|adults|pers)|(gruppen|partner|paar)\w*)\b|\+ ?\d|[x×] ?[2-9]\b|\+ ?(carer|companion)/i
 
 /** How the trial names a row. */
-export const nameIn = (row: TicketRow) =>
+export const nameIn = (row: TicketNoticeRow) =>
   [row.text('order'), row.text('name') ?? row.text('lastName')].filter(Boolean).join(' ')
 
 interface Valid {
-  row: TicketRow
-  entry: Entry<'tickets'>
+  row: TicketNoticeRow
+  entry: ImportEntry<'tickets'>
   meant: Meant
   /** Its performance and its seats. */
   shown: string
@@ -74,11 +74,11 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
 }
 
 /** Names a row of one ticket whose sum is above its price and its fees, unless that may be the sum of further rows of its order. */
-export function higherTotals(reading: Reading, rows: readonly TicketRow[]) {
-  const orderOf = (row: TicketRow) => row.text('order') ?? nameIn(row)
+export function higherTotals(reading: Reading, rows: readonly TicketNoticeRow[]) {
+  const orderOf = (row: TicketNoticeRow) => row.text('order') ?? nameIn(row)
   const counts = new Map<string, number>()
   for (const row of rows) counts.set(orderOf(row), (counts.get(orderOf(row)) ?? 0) + 1)
-  return (row: TicketRow, { tickets, currency }: Entry<'tickets'>): void => {
+  return (row: TicketNoticeRow, { tickets, currency }: ImportEntry<'tickets'>): void => {
     const [total = 0, ...parts] = [row.text('total'), row.text('price'), ...row.all('fee')].map(
       cell => minorIn(cell ?? '', currency) ?? 0,
     )

@@ -2,7 +2,7 @@ import { joined } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
 import { nationalNumber } from '../../../base/national-number'
 import { personKey } from '../../../customers/surname'
-import { type Entry, halfDayMs } from '../../entries'
+import { type ImportEntry, halfDayMs } from '../../entries'
 import { isSpoiled } from '../cells'
 import { customerIn, nameIn } from '../read-customers'
 import type { Reading } from '../reading'
@@ -10,7 +10,7 @@ import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { stateIn, tellingStates } from './state'
 
-type Sold = Entry<'tickets'>
+type SaleToGroup = ImportEntry<'tickets'>
 
 const nobody =
   /^((walk(up|in)|door|cash|counter|boxoffice|agency|web)(sales?|customer)?(door)?|anonymous|unknown|guest|noname|tb[ac]|abendkasse|laufkunde|anonym)$/
@@ -28,23 +28,23 @@ function numberOf(row: Row<'tickets'>): string | undefined {
 const seatsOf = (row: Row<'tickets'>) => [...row.all('area'), ...row.all('row'), ...row.all('seat')].join(' ')
 
 /** The unpaid rows of an order become an order of their own, with their own notes. */
-const ofUnpaid = new WeakMap<Sold['order'], Pick<Sold['order'], 'notes'>>()
+const ofUnpaid = new WeakMap<SaleToGroup['order'], Pick<SaleToGroup['order'], 'notes'>>()
 
-export function addNote(order: Sold['order'], note: string, isUnpaid: boolean): void {
+export function addNote(order: SaleToGroup['order'], note: string, isUnpaid: boolean): void {
   if (isUnpaid && !ofUnpaid.has(order)) ofUnpaid.set(order, {})
   const noted = (isUnpaid && ofUnpaid.get(order)) || order
   if (!noted.notes?.includes(note)) noted.notes = noted.notes ? `${noted.notes} · ${note}` : note
 }
 
 /** A row's order, once all rows are read. */
-export const finishedOrder = ({ order, state }: Sold): Sold['order'] =>
+export const finishedOrder = ({ order, state }: SaleToGroup): SaleToGroup['order'] =>
   state === 'unpaid' ? { ...order, notes: ofUnpaid.get(order)?.notes } : order
 
 export const isSoldAhead = (row: Row<'tickets'>, { venue }: Reading): boolean =>
   Date.parse(row.soldAt() ?? '') >= venue.nowMs + halfDayMs
 
 /** When a row was sold, if that was on another day than its order's first row. */
-export function otherDayOf(row: Row<'tickets'>, order: Sold['order'], reading: Reading): string | undefined {
+export function otherDayOf(row: Row<'tickets'>, order: SaleToGroup['order'], reading: Reading): string | undefined {
   const { venue } = reading
   const at = isSoldAhead(row, reading) ? undefined : row.soldAt()
   const dayOf = (instant: string) => localAt(Date.parse(instant), venue.timeZone).slice(0, 10)
@@ -53,7 +53,7 @@ export function otherDayOf(row: Row<'tickets'>, order: Sold['order'], reading: R
 
 /** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
 export function orderFinder(reading: Reading) {
-  const orders = new Map<string, Sold['order']>()
+  const orders = new Map<string, SaleToGroup['order']>()
   /** The telephone numbers of the people who share a name and a performance. */
   const phones = new Map<string, Set<string>>()
   const cards = new Map<string, string>()
@@ -61,7 +61,7 @@ export function orderFinder(reading: Reading) {
   const lacking = new Set<string | undefined>()
   const ownerOf = (number: string | undefined, name: string | undefined) =>
     number ? `#${number}` : name ? personKey(name) : undefined
-  const isLacking = ({ number, buyer }: Sold['order']) =>
+  const isLacking = ({ number, buyer }: SaleToGroup['order']) =>
     lacking.has(ownerOf(number, buyer?.name)) || (!number && lacking.has(undefined))
 
   function ofRow(
@@ -69,14 +69,14 @@ export function orderFinder(reading: Reading) {
     performance: string,
     [code]: readonly string[],
     isUnpaid: boolean,
-  ): Sold['order'] {
+  ): SaleToGroup['order'] {
     const number = numberOf(row)
     if (number && isSpoiled(number)) throw new Rejection('spoiled', number)
     const at = row.soldAt()
     const isNamed = (['name', 'lastName', 'firstName', 'company', 'email'] as const).some(
       field => row.text(field) && !isNobody(row.text(field) ?? ''),
     )
-    let named: Sold['order']['buyer']
+    let named: SaleToGroup['order']['buyer']
     function buyerIn() {
       if (isNamed) named ??= customerIn(row.as<'customers'>(), reading, true)
       return named

@@ -1,6 +1,6 @@
 import { folded } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import type { VenueArea, VenuePerformance } from '../../venue-terms'
 import { hasTime, timeIn, withYear } from '../dates'
 import type { Reading } from '../reading'
@@ -9,7 +9,7 @@ import type { Row } from '../row'
 
 /** The performance that rows of a file are for. `is` is absent until the first of them has shown which plan a new one needs. */
 export interface Meant {
-  is?: Entry<'tickets'>['performance']
+  is?: ImportEntry<'tickets'>['performance']
   name: string
   start: string
   areas: readonly VenueArea[]

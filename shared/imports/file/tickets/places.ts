@@ -1,9 +1,9 @@
 import { folded, joined } from '../../../base/folded'
-import { type Entry, floorId } from '../../entries'
+import { type ImportEntry, floorId } from '../../entries'
 import type { VenueArea } from '../../venue-terms'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
-import { type SeatSaid, seatsLike } from './seats'
+import { type SeatDescription, seatsLike } from './seats'
 
 export const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|^p p$|surcharge|handling|^gift aid$|^vat$|round up|^deposit$|supper|meal)\b/
@@ -18,9 +18,9 @@ const askedFor = new WeakMap<Reading, Map<string, string>>()
 export function plan(
   { venue }: Reading,
   meant: Meant,
-  seat: SeatSaid | undefined,
+  seat: SeatDescription | undefined,
   currency: string,
-): Entry<'events'> {
+): ImportEntry<'events'> {
   const fitting = venue.layouts.filter(({ areas }) => seat && seatsLike(venue, areas, seat).length > 0)
   const layout =
     fitting.find(({ areas }) => areas.some(({ name }) => joined(name) === joined(seat?.area ?? ''))) ??

@@ -1,12 +1,12 @@
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import { ownSystem } from '../fields'
 import type { Reading } from '../reading'
 import type { Row } from '../row'
 import { nameIn } from './notices'
 
-type Sold = Entry<'tickets'>
+type RepeatedSaleEntry = ImportEntry<'tickets'>
 
-interface Said {
+interface SeenTicketRow {
   row: Row<'tickets'>
   performance: string
   codes: readonly string[]
@@ -15,7 +15,7 @@ interface Said {
   shown: string
 }
 
-function joinParty(tickets: Sold['tickets'], partyCode: string | undefined): void {
+function joinParty(tickets: RepeatedSaleEntry['tickets'], partyCode: string | undefined): void {
   for (const ticket of tickets) Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode })
 }
 
@@ -23,10 +23,10 @@ function joinParty(tickets: Sold['tickets'], partyCode: string | undefined): voi
 export function repeatFinder(reading: Reading) {
   const seen = new Set<string>()
   /** The tickets of the first row with a barcode, in each order and performance. */
-  const firstWith = new Map<string, Sold['tickets']>()
+  const firstWith = new Map<string, RepeatedSaleEntry['tickets']>()
   return (
-    { order, state, tickets }: Pick<Sold, 'order' | 'state' | 'tickets'>,
-    { row, performance, codes, isOnPlan, shown }: Said,
+    { order, state, tickets }: Pick<RepeatedSaleEntry, 'order' | 'state' | 'tickets'>,
+    { row, performance, codes, isOnPlan, shown }: SeenTicketRow,
   ): boolean => {
     const isVoid = state === 'cancelled'
     const same = JSON.stringify([order.key, performance, state, tickets])

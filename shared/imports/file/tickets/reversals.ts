@@ -1,20 +1,20 @@
 import { ticketsMinor } from '../../../orders/order'
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import { countedBySum, namesTickets, pricesLeft, refundsOtherSum, refundsPrice } from '../../refund-rows'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 
-type Sold = Entry<'tickets'>
-type Ticket = Sold['tickets'][number]
+type ReversibleSale = ImportEntry<'tickets'>
+type ReversibleTicket = ReversibleSale['tickets'][number]
 
-const isOn = (one: Ticket, other: Ticket) => one.areaId === other.areaId && one.slot === other.slot
+const isOn = (one: ReversibleTicket, other: ReversibleTicket) => one.areaId === other.areaId && one.slot === other.slot
 
 /** The tickets of a sale that a return means: by barcode, by seat, or else the last ones, as those have no barcode. Undefined unless it has all. */
-function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined {
+function meantOf(sale: ReversibleSale, returned: readonly ReversibleTicket[]): ReversibleTicket[] | undefined {
   const left = [...sale.tickets]
   const found = returned.flatMap(ticket => {
-    const isOwnCode = (candidate: Ticket) => ticket.code !== undefined && candidate.code === ticket.code
-    const fits = (candidate: Ticket) =>
+    const isOwnCode = (candidate: ReversibleTicket) => ticket.code !== undefined && candidate.code === ticket.code
+    const fits = (candidate: ReversibleTicket) =>
       isOn(candidate, ticket) && (candidate.slot !== undefined || !ticket.code || !candidate.code || candidate.isCodeShared)
     const at = [
       left.findIndex(candidate => isOwnCode(candidate) && !candidate.isCodeShared),
@@ -27,7 +27,7 @@ function meantOf(sale: Sold, returned: readonly Ticket[]): Ticket[] | undefined 
 }
 
 /** What is left of a sale keeps its party's barcode. @returns the tickets that go */
-function takeFrom(sale: Sold, gone: Ticket[], refund: Sold): Ticket[] {
+function takeFrom(sale: ReversibleSale, gone: ReversibleTicket[], refund: ReversibleSale): ReversibleTicket[] {
   const left = sale.tickets.filter(ticket => !gone.includes(ticket))
   const shares = pricesLeft(refund, gone, left)
   const { code, isCodeShared } = gone.find(ticket => ticket.isCodeShared) ?? {}
@@ -41,7 +41,7 @@ function takeFrom(sale: Sold, gone: Ticket[], refund: Sold): Ticket[] {
 
 /** A row that takes tickets back. */
 interface Return {
-  entry: Sold
+  entry: ReversibleSale
   /** When, as far as the row says. */
   at: string | undefined
   /** How the trial names it. */
@@ -49,7 +49,7 @@ interface Return {
 }
 
 /** Takes a return's tickets from the last of these sales that has them. @returns whether one has */
-function settle({ entry, name }: Return, sales: readonly Sold[], reading: Reading): boolean {
+function settle({ entry, name }: Return, sales: readonly ReversibleSale[], reading: Reading): boolean {
   const found = sales.flatMap(sale => {
     const gone = meantOf(sale, countedBySum(entry, sale.tickets))
     if (!gone) return []
@@ -69,7 +69,7 @@ function settle({ entry, name }: Return, sales: readonly Sold[], reading: Readin
 const takesBack = /refund|return|cancel|storno|rückgabe|erstatt/i
 
 /** A row's order, and then its buyer or its ticket, because a refund may have a number of its own. */
-function keysOf({ performance, order, tickets: [first] }: Sold): string[] {
+function keysOf({ performance, order, tickets: [first] }: ReversibleSale): string[] {
   const of = typeof performance === 'string' ? performance : `${performance.name} ${performance.start}`
   const ticket = first?.code ?? (first?.slot !== undefined && `${first.areaId} ${first.slot}`)
   return [`#${order.key}`, order.buyer ? `@${order.buyer.name}` : ticket].flatMap(key =>
@@ -79,12 +79,12 @@ function keysOf({ performance, order, tickets: [first] }: Sold): string[] {
 
 /** In a list of transactions, a return or a row with a minus takes back tickets of another row, or of an earlier file. */
 export function openReversals(reading: Reading) {
-  const sales = new Map<string, Sold[]>()
+  const sales = new Map<string, ReversibleSale[]>()
   /** The returns that have found no sale above them. The newest row may stand first. */
   const waiting = new Map<string, Return[]>()
   const counts = new Map<string, number>()
   return {
-    sell(sale: Sold): void {
+    sell(sale: ReversibleSale): void {
       const [key = '', ...more] = keysOf(sale)
       for (const own of [key, ...more]) if (!sales.get(own)?.push(sale)) sales.set(own, [sale])
       const soldAt = sale.at ?? sale.order.at
@@ -98,7 +98,7 @@ export function openReversals(reading: Reading) {
      * @returns the tickets that an earlier file may have brought; undefined if a whole row is cancelled in their place
      * @throws Rejection if the row's order has tickets, and the row does not say which of them go
      */
-    takeBack(given: Return): Sold | undefined {
+    takeBack(given: Return): ReversibleSale | undefined {
       const { entry, at = '' } = given
       const keys = keysOf(entry)
       const [own = [], others = []] = keys.map(key =>

@@ -1,9 +1,9 @@
 import { amountText } from '../../../base/money'
 import { sharesOf } from '../../../seasons/shares'
-import { type Entry, ticketsInRow } from '../../entries'
+import { type ImportEntry, ticketsInRow } from '../../entries'
 import { partyIn } from '../cells'
 import { printedCodes, remarksAmong, severalAmong } from '../printed-codes'
-import type { AnswerTo } from '../questions'
+import type { ImportAnswerTo } from '../questions'
 import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
@@ -32,8 +32,8 @@ import {
 } from './sums'
 import { wholeRowsIn } from './whole-rows'
 
-type Sold = Entry<'tickets'>
-type TicketRow = Row<'tickets'>
+type ParsedSale = ImportEntry<'tickets'>
+type TicketSaleRow = Row<'tickets'>
 
 /** Such a row may repeat the seat of its ticket. */
 const feeRow =
@@ -62,10 +62,10 @@ const signsOfSale = [
   'status',
   'priceName',
 ] as const
-const isSale = (row: TicketRow) => signsOfSale.some(field => row.text(field))
+const isSale = (row: TicketSaleRow) => signsOfSale.some(field => row.text(field))
 
 /** A row that cannot be read is rejected later. */
-function codesOfRow(row: TicketRow): string[] {
+function codesOfRow(row: TicketSaleRow): string[] {
   const [cell = ''] = row.all('barcode')
   try {
     return /[\s/&+–-]/.test(cell) ? codesFor(cell, row.tickets() ?? seatsSaid(row).length) : codesIn(cell)
@@ -84,7 +84,7 @@ interface Finders {
 /** Reads the tickets of a row whose state is known. It notes in `sale` what the proof needs if the row is rejected. */
 export function saleReader(
   reading: Reading,
-  rows: readonly TicketRow[],
+  rows: readonly TicketSaleRow[],
   { sumOf, performanceOf, orderOf }: Finders,
 ) {
   /** The names of the prices that rows with a seat have. */
@@ -101,10 +101,10 @@ export function saleReader(
   const isRepeated = repeatFinder(reading)
 
   return function read(
-    row: TicketRow,
-    said: Sold['state'],
+    row: TicketSaleRow,
+    said: ParsedSale['state'],
     sale: NonNullable<Rejection['sale']>,
-  ): Sold | undefined {
+  ): ParsedSale | undefined {
     const meant = performanceOf(row)
     if (!meant) return undefined
     const performance = dated(meant, reading.venue.timeZone)
@@ -237,7 +237,7 @@ export function saleReader(
     }
     if (paidMinor !== undefined) order.paidMinor = (order.paidMinor ?? 0) + paidMinor
     const season = row.text('season')?.slice(0, 70)
-    const entry: Sold = {
+    const entry: ParsedSale = {
       order,
       agency,
       performance: is,
@@ -261,8 +261,8 @@ export function saleReader(
 }
 
 /** What has become of a booking that is unpaid after its performance. */
-function afterwards(reading: Reading, example: string, hasDeposit: boolean): Sold['state'] {
+function afterwards(reading: Reading, example: string, hasDeposit: boolean): ParsedSale['state'] {
   return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
-    reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as AnswerTo<'unpaid-past'>
+    reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as ImportAnswerTo<'unpaid-past'>
   ]
 }

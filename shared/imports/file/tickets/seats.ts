@@ -7,14 +7,14 @@ import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
 /** A seat as a file names it. */
-export interface SeatSaid {
+export interface SeatDescription {
   area: string
   row: string
   seat: string
   seatId?: string | undefined
 }
 
-export interface Seat {
+export interface ImportedSeat {
   areaId: string
   slot: number
 }
@@ -110,7 +110,7 @@ function eachIn(cell: string, hasRow: boolean): string[] {
 }
 
 /** The seats that a row names: in columns of their own, or as `F12` or `Stalls, Row C, Seat 7`. */
-export function seatsSaid(row: Row<'tickets'>): SeatSaid[] {
+export function seatsSaid(row: Row<'tickets'>): SeatDescription[] {
   // A row's cell may begin with its section.
   const [, section, inSection] =
     (!row.text('area') &&
@@ -171,7 +171,7 @@ export function seatCount(row: Row<'tickets'>): number {
   }
 }
 
-export const seatText = ({ area, row, seat }: SeatSaid): string => [area, row, seat].filter(Boolean).join(' ')
+export const seatText = ({ area, row, seat }: SeatDescription): string => [area, row, seat].filter(Boolean).join(' ')
 
 const indexed = new WeakMap<readonly VenueRow[], Map<string, number>>()
 
@@ -193,7 +193,7 @@ function slotsOf({ sections }: VenueTerms, { sectionId = '' }: VenueArea): Map<s
 }
 
 /** The seats of these areas that fit, whatever area the file names. */
-export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row, seat }: SeatSaid): Seat[] {
+export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row, seat }: SeatDescription): ImportedSeat[] {
   const key = `${labelKey(row)} ${labelKey(seat)}`
   return areas.flatMap(area => {
     const slot = slotsOf(venue, area).get(key)
@@ -205,7 +205,7 @@ export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row,
 export const rowKey = ({ areaId }: VenueArea, { label }: VenueRow): string => `${areaId}/${labelKey(label)}`
 
 /** Finds a seat on a plan, and asks for the area or the row that it cannot find. @returns no seat if any free one will do */
-function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatSaid): Partial<Seat> {
+function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescription): Partial<ImportedSeat> {
   const { venue } = reading
   const seated = all.filter(({ sectionId }) => sectionId)
   for (const area of said.seatId ? seated : []) {
@@ -235,7 +235,7 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatSaid)
     const { answer } = reading.askAbout('area', seatText(said), question)
     areas = seated.filter(({ areaId }) => areaId === answer)
   }
-  const like = (seat: SeatSaid) => seatsLike(venue, areas.length > 0 ? areas : seated, seat)
+  const like = (seat: SeatDescription) => seatsLike(venue, areas.length > 0 ? areas : seated, seat)
   // `4B` is seat 4 of row B, unless the plan has such a seat.
   const [, seat = '', letters = ''] = /^(\d+)(\p{L}{1,2})$/u.exec(said.row ? '' : said.seat) ?? []
   const [found, other] =
@@ -268,8 +268,8 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatSaid)
 export function seatsOnPlan(
   reading: Reading,
   all: readonly VenueArea[],
-  seats: readonly SeatSaid[],
-): Partial<Seat>[] {
+  seats: readonly SeatDescription[],
+): Partial<ImportedSeat>[] {
   const found = seats.map(said => {
     try {
       return seatOnPlan(reading, all, said)

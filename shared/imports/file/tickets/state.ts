@@ -1,5 +1,5 @@
 import { joined } from '../../../base/folded'
-import type { Entry } from '../../entries'
+import type { ImportEntry } from '../../entries'
 import { namesFreePrice, namesPaidPrice } from '../../free-prices'
 import { speaksOfPart } from '../../part-paid'
 import { flagIn, isQueried, minorIn } from '../cells'
@@ -10,10 +10,10 @@ import { Rejection } from '../rejection'
 import type { Row } from '../row'
 import { notesDebt } from './noted-deposits'
 
-type State = Entry<'tickets'>['state']
+type ImportedSaleState = ImportEntry<'tickets'>['state']
 
 /** An earlier state's words have a later one's in them, such as `unpaid`. */
-const words: [State, RegExp][] = [
+const words: [ImportedSaleState, RegExp][] = [
   [
     'cancelled',
     /cancel|refunded|^(return(ed)?|refund|ruckgabe)$|expired|void|notattending|deleted|released|invalid|declined|failed|storn|abgelaufen|erstattet|ungultig/,
@@ -68,7 +68,7 @@ const harmless =
   /^( |l?ed|d|l?ation|ated|iert|ierung|o|and|und|in|full|fully|by|via|with|per|on|at|the|am|customer|guest|kunde|order|ticket|booking|payment|zahlung|online|offline|cash|bar|card|karte|che(ck|que)|bacs|bank|transfer|paypal|stripe|eventbrite|door|boxoffice)*$/
 
 /** Undefined unless each word is understood: `Paid £10`, `Reserved, paid` and `Refund declined` say more than a state. */
-export function stateIn(cell: string): State | undefined {
+export function stateIn(cell: string): ImportedSaleState | undefined {
   let rest = isQueried(cell)
     ? ''
     : joined(cell.replace(/\b\d{1,4}[./-]\d\d?[./-]\d{2,4}\b|\b\d\d?\/\d\d$/, ''))
@@ -174,7 +174,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
 }
 
 /** Whether a row's tickets are paid. Of several columns, the one that says the least counts. `worthOf` gives their prices together. */
-export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): State {
+export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): ImportedSaleState {
   const meaning = (about: string) => reading.askAbout('status', exampleOf(row), { about }).answer
   const { isCertain, unclear } = row.cancellation()
   const ofSome = unclear.find(words => {
@@ -264,7 +264,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !row.all('status').some(cell => saysPaid.test(joined(cell)))
   ) {
     const isInDoubt = paid === undefined || namesPaidPrice(row.text('priceName') ?? '') || row.has('people')
-    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt }).answer as State
+    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt }).answer as ImportedSaleState
   }
   // With nothing left to pay, the rest of a deposit has been paid since.
   const isPaidUp = outstanding === 0 && isDeposit

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
-import type { Answers } from '../questions'
+import type { ImportAnswers } from '../questions'
 
-const pricesIn = (lines: string[], answers?: Answers) =>
+const pricesIn = (lines: string[], answers?: ImportAnswers) =>
   read(lines, answers).entries.flatMap(entry =>
     entry.state === 'paid' ? entry.tickets.map(one => one.priceMinor) : [],
   )

@@ -8,26 +8,26 @@ import { nameIn } from './notices'
 import { areAlike } from './performances'
 import { seatCount, seatsSaid } from './seats'
 
-type TicketRow = Row<'tickets'>
+type TicketAmountRow = Row<'tickets'>
 
-const currencyOf = (row: TicketRow, usual?: string) =>
+const currencyOf = (row: TicketAmountRow, usual?: string) =>
   row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
 
 /** Such a heading settles what a price is for. A price that had `each` in its cell has none. */
-const saysEach = (row: TicketRow) =>
+const saysEach = (row: TicketAmountRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
 /** A row's discount, with a word such as `Free` as its percentage. */
-const discountIn = (row: TicketRow) => inFigures(row.text('discount') ?? '').replace(/ off$/i, '')
+const discountIn = (row: TicketAmountRow) => inFigures(row.text('discount') ?? '').replace(/ off$/i, '')
 
-const discounts = new WeakMap<TicketRow, number>()
+const discounts = new WeakMap<TicketAmountRow, number>()
 
 /**
  * What a row's price must be lowered by. Only the manager knows whether it is the price before the discount.
  * @param prices how many times the row's price is in `fromMinor`
  */
 function discountOf(
-  row: TicketRow,
+  row: TicketAmountRow,
   fromMinor: number,
   prices: number,
   currency: string,
@@ -49,7 +49,7 @@ function discountOf(
 }
 
 /** What may be off a row's prices: nothing, its discount, or that for each ticket. */
-function discountsSaid(row: TicketRow, priceMinor: number, tickets: number, currency: string): number[] {
+function discountsSaid(row: TicketAmountRow, priceMinor: number, tickets: number, currency: string): number[] {
   const cell = withoutMinus(discountIn(row))
   const share = cell.endsWith('%') ? Math.round((priceMinor * Number.parseFloat(cell)) / 100) : undefined
   const minor = share ?? minorIn(cell, currency) ?? 0
@@ -57,7 +57,7 @@ function discountsSaid(row: TicketRow, priceMinor: number, tickets: number, curr
 }
 
 /** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones, or one of them to a single ticket's. */
-function looksLikeTotals(rows: readonly TicketRow[]): boolean {
+function looksLikeTotals(rows: readonly TicketAmountRow[]): boolean {
   const [whole, divided, single, shares] = [
     new Set<number>(),
     new Set<number>(),
@@ -82,7 +82,7 @@ function looksLikeTotals(rows: readonly TicketRow[]): boolean {
 }
 
 /** Whether a row has several price types, or the venue's prices for its show speak against its price being one ticket's. */
-function looksLikeTotal(row: TicketRow, tickets: number, { venue }: Reading): boolean {
+function looksLikeTotal(row: TicketAmountRow, tickets: number, { venue }: Reading): boolean {
   const minor = row.minor('price', currencyOf(row)) ?? 0
   const prices = venue.performances.flatMap(
     performance => (areAlike(performance.name, row.text('event') ?? '') && performance.prices) || [],
@@ -93,7 +93,7 @@ function looksLikeTotal(row: TicketRow, tickets: number, { venue }: Reading): bo
 }
 
 /** The price of each ticket of a party, if the headings of its columns have them all, such as `Adults @ £12`. */
-export function partyPricesOf(row: TicketRow, currency: string): number[] | undefined {
+export function partyPricesOf(row: TicketAmountRow, currency: string): number[] | undefined {
   const prices = row
     .party()
     .flatMap(({ count, price = '' }) => Array<number | undefined>(count).fill(minorIn(price, currency)))
@@ -104,10 +104,10 @@ export function partyPricesOf(row: TicketRow, currency: string): number[] | unde
  * Gives what the venue has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says
  * otherwise.
  */
-export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
+export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
   let areTotals: boolean | undefined
-  const answers = new WeakMap<TicketRow, string>()
-  function isForEach(row: TicketRow, tickets: number): boolean {
+  const answers = new WeakMap<TicketAmountRow, string>()
+  function isForEach(row: TicketAmountRow, tickets: number): boolean {
     if (saysEach(row)) return true
     areTotals ??= looksLikeTotals(rows)
     const example = [row.text('order'), `${tickets} ×`, row.text('price')].filter(Boolean).join(' ')
@@ -128,10 +128,10 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
         price && paid && paid > price && paid === price * (Number(row.text('quantity')) || seatCount(row)),
       )
     }))
-  const told = new WeakSet<TicketRow>()
-  const fees = new WeakMap<TicketRow, string>()
+  const told = new WeakSet<TicketAmountRow>()
+  const fees = new WeakMap<TicketAmountRow, string>()
   /** Whether a sum has the row's fees and donations in it. */
-  function hasFee(row: TicketRow): boolean {
+  function hasFee(row: TicketAmountRow): boolean {
     const [{ heading = '', cell = '' } = {}] = [...row.headed('total'), ...row.headed('paidSum')]
     const [total, paid, ...others] = [row.text('total'), row.text('paidSum'), ...row.all('fee')].map(cell =>
       minorIn(cell ?? '', currencyOf(row)),
@@ -143,7 +143,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
     return fees.get(row) === 'included'
   }
   return (
-    row: TicketRow,
+    row: TicketAmountRow,
     { tickets, isPaid, usual }: { tickets: number; isPaid: boolean; usual?: string | undefined },
   ) => {
     const currency = currencyOf(row, usual)
@@ -213,7 +213,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketRow[]) {
 
 /** What a row that is not paid in full says was paid of it. A cancelled one says only that nothing is left of that. */
 export function paidOf(
-  row: TicketRow,
+  row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },
   isCancelled: boolean,
 ): number | undefined {
@@ -238,13 +238,13 @@ export function evenWeights(tickets: number, names: readonly string[]): number[]
 }
 
 /** Without an order's number, a sum of so many prices is not that of one ticket. */
-export function hasSumOfSeveral(row: TicketRow): boolean {
+export function hasSumOfSeveral(row: TicketAmountRow): boolean {
   const [price = 0, total = 0] = (['price', 'total'] as const).map(field => row.minor(field, currencyOf(row)))
   return !row.has('order') && total > price && total % price === 0 && !row.text('fee')
 }
 
 /** A donor may stand among the bookings, with empty counts. */
-export function isOnlyExtras(row: TicketRow): boolean {
+export function isOnlyExtras(row: TicketAmountRow): boolean {
   const [total, ...extras] = [row.text('total'), ...row.all('fee')].map(cell =>
     minorIn(cell ?? '', currencyOf(row)),
   )
@@ -253,13 +253,13 @@ export function isOnlyExtras(row: TicketRow): boolean {
 }
 
 /** Whether a row says what its tickets cost, and not only what was paid. */
-export const hasOwnPrice = (row: TicketRow, currency: string): boolean =>
+export const hasOwnPrice = (row: TicketAmountRow, currency: string): boolean =>
   (['price', 'total', 'outstanding'] as const).some(field => row.text(field)) ||
   partyPricesOf(row, currency) !== undefined
 
 /** Nothing to pay is no price, and nor is nothing paid of a reservation. A comp needs none. */
 export function lacksPrice(
-  row: TicketRow,
+  row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },
   isUnpaid: boolean,
 ): boolean {
@@ -272,14 +272,14 @@ export function lacksPrice(
 }
 
 /** Whether the row has only its share of its order's sum. */
-export const hasOrderSum = (row: TicketRow, { questions }: Reading): boolean =>
+export const hasOrderSum = (row: TicketAmountRow, { questions }: Reading): boolean =>
   questions.get('sum-of')?.answer === 'order' &&
   !row.has('price') &&
   (!row.has('order') || row.text('order') !== undefined)
 
 /** What was paid, with its heading, if that is more than the row's tickets and fees. */
 export function overpaidIn(
-  row: TicketRow,
+  row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },
 ): string | undefined {
   const [{ heading = '', cell = '' } = {}] = row.headed('paidSum')

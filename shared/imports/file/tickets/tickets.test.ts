@@ -2,10 +2,10 @@ import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
 import { kindOf } from '../columns'
-import type { Answers } from '../questions'
+import type { ImportAnswers } from '../questions'
 import { openTable } from '../table'
 
-const withSeat = (cell: string, answers?: Answers) =>
+const withSeat = (cell: string, answers?: ImportAnswers) =>
   read(['Event,Date,Seat,Price', `Salt Road,27.03.2027 19:30,"${cell}",20`], answers)
 
 it.each([

@@ -2,7 +2,7 @@ import { joined } from '../../../base/folded'
 import type { VenueArea, VenueTerms } from '../../venue-terms'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
-import { labelKey, type SeatSaid } from './seats'
+import { labelKey, type SeatDescription } from './seats'
 
 const namedRows =
   /^(?:(.*?),? )??(?:(?:whole|all of|ganze) )?(?:rows?|reihen?) (\p{L}{1,2}(?:(?: ?[-–,&+] ?| and | und | to )\p{L}{1,2})*)$/iu
@@ -15,7 +15,7 @@ export function wholeRowsIn(
   row: Row<'tickets'>,
   areas: readonly VenueArea[],
   venue: VenueTerms,
-): SeatSaid[] | undefined {
+): SeatDescription[] | undefined {
   const [inSeat = '', label] = [row.all('seat').at(-1), row.text('row')]
   const cell = label && /^(all|whole row|alle|)$/i.test(inSeat) ? `Row ${label}` : inSeat
   const [, section = row.text('area'), labels] = namedRows.exec(cell) ?? []

@@ -3,7 +3,7 @@ import { bytes, count, counted, isOne, seats } from '../format'
 import { placeText } from './places'
 import { planText } from './plan'
 
-type Text = Catalogue['planFilesText']
+type PlanFileTexts = Catalogue['planFilesText']
 
 const rows = (n: number) => counted(n, 'Reihe', 'Reihen')
 const lines = (n: number) => counted(n, 'Zeile', 'Zeilen')
@@ -16,7 +16,7 @@ const stand = (n: number) => (isOne(n) ? 'steht' : 'stehen')
 const mendLater = 'So lassen; ich ändere es im Editor'
 const onlyThePlan = 'Prüfen Sie, ob es die Datei mit dem Plan ist, und speichern Sie darin nur den Plan.'
 
-const questions: Text['questions'] = {
+const questions: PlanFileTexts['questions'] = {
   sheets: {
     ask: n => `Die Arbeitsmappe hat ${counted(n, 'Blatt', 'Blätter')} mit Plätzen. Sind sie ein Saal?`,
     answers: { all: 'Ja, alle lesen', first: 'Nein, nur das erste lesen' },
@@ -173,7 +173,7 @@ const questions: Text['questions'] = {
   },
 }
 
-const rejections: Text['rejections'] = {
+const rejections: PlanFileTexts['rejections'] = {
   'no-row': value => `„${value}“ hat keine Reihe.`,
   'no-seat': value => `„${value}“ hat keine Platznummer.`,
   'no-section': value => `Keine Zeile beschreibt den Block „${value}“.`,
@@ -189,7 +189,7 @@ const rejections: Text['rejections'] = {
   'left-out': value => `${value} entfällt wegen Ihrer Antwort.`,
 }
 
-const unreadable: Text['unreadable'] = {
+const unreadable: PlanFileTexts['unreadable'] = {
   empty: () => ({ what: 'Die Datei ist leer.', next: 'Speichern Sie sie neu oder wählen Sie eine andere.' }),
   'too-large': most => ({ what: `Die Datei ist größer als ${bytes(most)}.`, next: onlyThePlan }),
   'unpacks-too-large': most => ({
@@ -237,7 +237,7 @@ const unreadable: Text['unreadable'] = {
   }),
 }
 
-export const planFilesText: Text = {
+export const planFilesText: PlanFileTexts = {
   names: {
     section: 'Saal',
     zone: 'Standard',

@@ -1,8 +1,8 @@
-import type { PaperJob, PrinterView } from '../../../paper/contract'
+import type { PrintJobStatus, PrinterView } from '../../../paper/contract'
 import type { Catalogue } from '../..'
 import { count, counted, isOne, listOf, tickets } from '../format'
 
-const papers = (job: PaperJob) =>
+const papers = (job: PrintJobStatus) =>
   listOf(
     [
       job.tickets && tickets(job.tickets),
@@ -11,9 +11,9 @@ const papers = (job: PaperJob) =>
     ].flatMap(part => part || []),
   )
 
-const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
+const all = (job: PrintJobStatus) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
 
-const problems: Record<NonNullable<PaperJob['problem']>, string> &
+const problems: Record<NonNullable<PrintJobStatus['problem']>, string> &
   Partial<Record<PrinterView['state'], string>> = {
   off: 'Der Drucker ist aus oder nicht angeschlossen.',
   slow: 'Der Drucker ist langsam.',

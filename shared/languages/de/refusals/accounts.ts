@@ -1,8 +1,8 @@
 import type { accountRefusals } from '../../../accounts/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { counted } from '../format'
 
-export const accountSentences: Sentences<typeof accountRefusals> = {
+export const accountSentences: RefusalTexts<typeof accountRefusals> = {
   MAIL_CODE_WRONG: () => ({
     what: 'Das ist nicht der Code, den wir gesendet haben.',
     next: 'Prüfen Sie die neueste E-Mail, und versuchen Sie es erneut.',

@@ -1,10 +1,10 @@
 import type { audienceRefusals } from '../../../audience/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says } from './phrases'
 
 const ask = 'Bitte fragen Sie an der Kasse.'
 
-export const audienceSentences: Sentences<typeof audienceRefusals> = {
+export const audienceSentences: RefusalTexts<typeof audienceRefusals> = {
   WINDOW_CANNOT: ({ why }) =>
     says(
       {

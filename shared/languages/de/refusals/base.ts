@@ -1,5 +1,5 @@
 import type { callRefusals, Thing } from '../../../base/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says, unchanged } from './phrases'
 
 const nouns: Record<Thing, string> = {
@@ -45,7 +45,7 @@ const nouns: Record<Thing, string> = {
   import: 'Import',
 }
 
-export const callSentences: Sentences<typeof callRefusals> = {
+export const callSentences: RefusalTexts<typeof callRefusals> = {
   BAD_REQUEST: ({ issues }) =>
     says(
       `Eine Angabe ist ungültig${issues[0]?.path ? ` (${issues[0].path})` : ''}.`,

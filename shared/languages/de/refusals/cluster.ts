@@ -1,6 +1,6 @@
 import { exampleFolder } from '../../../base/paths'
 import type { clusterRefusals } from '../../../cluster/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { maintenanceText } from '../cluster/maintenance'
 import { counted, listOf } from '../format'
 import { says, unchanged } from './phrases'
@@ -34,7 +34,7 @@ const tasks: Partial<Record<string, { name: string }>> = {
   restore: { name: 'Sicherung einspielen' },
 }
 
-export const clusterSentences: Sentences<typeof clusterRefusals> = {
+export const clusterSentences: RefusalTexts<typeof clusterRefusals> = {
   RESCUE_FAILED: ({ detail }) => says(`Das hat nicht geklappt. ${unchanged}`, detail),
   NOT_OWN_CLUSTER: ({ runBy }) =>
     says(

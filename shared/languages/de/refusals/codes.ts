@@ -1,5 +1,5 @@
 import type { codeRefusals } from '../../../codes/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says, unsold } from './phrases'
 
 const unusable = {
@@ -13,7 +13,7 @@ const unusable = {
   'other-currency': 'hat eine andere Währung',
 }
 
-export const codeSentences: Sentences<typeof codeRefusals> = {
+export const codeSentences: RefusalTexts<typeof codeRefusals> = {
   GIFT_TOO_LOW: ({ code, balanceMinor, reason }) =>
     reason
       ? says(

@@ -1,5 +1,5 @@
 import type { ComputersReason, computersRefusals } from '../../../computers/refusals'
-import type { Sentence, Sentences } from '../../sentence'
+import type { Sentence, RefusalTexts } from '../../sentence'
 
 const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
   'not-shared': {
@@ -48,6 +48,6 @@ const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
   failed: { what: 'Das hat nicht geklappt.', next: detail },
 })
 
-export const computersSentences: Sentences<typeof computersRefusals> = {
+export const computersSentences: RefusalTexts<typeof computersRefusals> = {
   COMPUTERS_REFUSED: ({ reason, detail }) => reasons(detail)[reason],
 }

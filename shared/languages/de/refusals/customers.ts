@@ -1,9 +1,9 @@
 import { readableAddress } from '../../../base/readable-address'
 import type { customerRefusals } from '../../../customers/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says } from './phrases'
 
-export const peopleSentences: Sentences<typeof customerRefusals> = {
+export const peopleSentences: RefusalTexts<typeof customerRefusals> = {
   ORDERS_STILL_OPEN: ({ numbers }) =>
     says(
       `Es wurde nichts gelöscht, weil eine Reservierung, Rechnung oder Erstattung noch offen ist: ${numbers.join(', ')}.`,

@@ -1,8 +1,8 @@
 import type { drawerRefusals } from '../../../drawers/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says } from './phrases'
 
-export const drawerSentences: Sentences<typeof drawerRefusals> = {
+export const drawerSentences: RefusalTexts<typeof drawerRefusals> = {
   NO_SHIFT: ({ why }) =>
     says(
       why === 'none'

@@ -1,12 +1,12 @@
 import type { eventRefusals } from '../../../events/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { count, counted, isOne, listOf, seats } from '../format'
 import { says, unchanged } from './phrases'
 
 const claimedIn = (name: string, claimed: number) =>
   `In ${name} ${isOne(claimed) ? 'ist' : 'sind'} ${seats(claimed)} verkauft, reserviert, gehalten oder gesperrt.`
 
-export const eventSentences: Sentences<typeof eventRefusals> = {
+export const eventSentences: RefusalTexts<typeof eventRefusals> = {
   NOT_BLOCKED: ({ places, done = [], left = [] }) =>
     says(
       `${counted(places.length, 'dieser Plätze ist', 'dieser Plätze sind')} nicht gesperrt.`,

@@ -1,6 +1,6 @@
 import type { RefusalData } from '../../../contract/refusals'
 import type { hallRefusals } from '../../../halls/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { counted, isOne, listOf } from '../format'
 import { says, unchanged } from './phrases'
 
@@ -38,7 +38,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
   }
 }
 
-export const hallSentences: Sentences<typeof hallRefusals> = {
+export const hallSentences: RefusalTexts<typeof hallRefusals> = {
   HALL_TAKEN: ({ name }) =>
     says(
       name ? `${name} bearbeitet gerade diesen Saal.` : 'Ein anderes Fenster hat diesen Saal übernommen.',

@@ -1,5 +1,5 @@
 import type { refusals } from '../../../contract/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { accountSentences } from './accounts'
 import { audienceSentences } from './audience'
 import { callSentences } from './base'
@@ -18,7 +18,7 @@ import { sellingSentences } from './selling'
 import { accessSentences } from './users'
 import { waitingSentences } from './waiting'
 
-export const refusalText: Sentences<typeof refusals> = {
+export const refusalText: RefusalTexts<typeof refusals> = {
   ...accessSentences,
   ...accountSentences,
   ...audienceSentences,

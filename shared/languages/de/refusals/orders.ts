@@ -1,10 +1,10 @@
 import type { orderRefusals } from '../../../orders/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { stateWords } from '../common'
 import { count, duration, formatMoney, isOne } from '../format'
 import { says, unchanged } from './phrases'
 
-export const orderSentences: Sentences<typeof orderRefusals> = {
+export const orderSentences: RefusalTexts<typeof orderRefusals> = {
   ORDER_IS: ({ number, status }) =>
     says(`Auftrag ${number} hat den Status „${stateWords[status]}“.`, `${unchanged} Prüfen Sie den Auftrag.`),
   INVOICED: ({ number, invoice }) =>

@@ -1,8 +1,8 @@
 import type { paperRefusals } from '../../../paper/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says } from './phrases'
 
-export const paperSentences: Sentences<typeof paperRefusals> = {
+export const paperSentences: RefusalTexts<typeof paperRefusals> = {
   NO_PRINTER: () =>
     says(
       'Diese Kasse hat keinen Drucker.',

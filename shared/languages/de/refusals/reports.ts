@@ -1,8 +1,8 @@
 import type { reportRefusals } from '../../../reports/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { says } from './phrases'
 
-export const reportSentences: Sentences<typeof reportRefusals> = {
+export const reportSentences: RefusalTexts<typeof reportRefusals> = {
   REPORTS_NOT_READY: () =>
     says(
       'Die Berichte sind noch nicht bereit.',

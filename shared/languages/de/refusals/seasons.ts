@@ -1,5 +1,5 @@
 import type { SeasonReason, seasonRefusals } from '../../../seasons/refusals'
-import type { Sentence, Sentences } from '../../sentence'
+import type { Sentence, RefusalTexts } from '../../sentence'
 
 const reasons: Record<SeasonReason, (name: string) => Sentence> = {
   closed: () => ({
@@ -44,6 +44,6 @@ const reasons: Record<SeasonReason, (name: string) => Sentence> = {
   }),
 }
 
-export const seasonSentences: Sentences<typeof seasonRefusals> = {
+export const seasonSentences: RefusalTexts<typeof seasonRefusals> = {
   SEASON_REFUSED: ({ reason, name = '' }) => reasons[reason](name),
 }

@@ -1,7 +1,7 @@
 import { saleKeptFor } from '../../../backups/kept-place'
 import type { PlacesLeft, TakenPlace } from '../../../contract/refusals'
 import type { sellingRefusals } from '../../../selling/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { count, counted, formatMoney, listOf, seats } from '../format'
 import { says, unsold } from './phrases'
 
@@ -23,7 +23,7 @@ const basketEnds = {
   freed: says('freigegeben', 'Halten Sie die Plätze erneut, wenn sie noch frei sind.'),
 }
 
-export const sellingSentences: Sentences<typeof sellingRefusals> = {
+export const sellingSentences: RefusalTexts<typeof sellingRefusals> = {
   SEAT_TAKEN: ({ taken }) =>
     says(takenText(taken), 'Für Sie wurde nichts gehalten. Wählen Sie andere Plätze.'),
   SOLD_OUT: ({ areaName, left, where = [], wheelchairPlaces, inBaskets }) =>

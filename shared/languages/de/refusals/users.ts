@@ -1,13 +1,13 @@
 import { readableAddress } from '../../../base/readable-address'
 import type { accessRefusals } from '../../../users/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { commonText } from '../common'
 import { counted } from '../format'
 import { says } from './phrases'
 
 const setOwnPin = 'Melden Sie sich mit Passwort an, und wählen Sie unter Ihrem Namen „Ihre PIN“.'
 
-export const accessSentences: Sentences<typeof accessRefusals> = {
+export const accessSentences: RefusalTexts<typeof accessRefusals> = {
   NOT_SIGNED_IN: () =>
     says('Sie sind nicht mehr angemeldet.', 'Melden Sie sich an, und versuchen Sie es erneut.'),
   SIGN_IN_FAILED: () =>

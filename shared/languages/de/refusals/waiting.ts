@@ -1,5 +1,5 @@
 import type { WaitingReason, waitingRefusals } from '../../../waiting/refusals'
-import type { Sentence, Sentences } from '../../sentence'
+import type { Sentence, RefusalTexts } from '../../sentence'
 
 const reasons: Record<WaitingReason, Sentence> = {
   listed: {
@@ -20,6 +20,6 @@ const reasons: Record<WaitingReason, Sentence> = {
   },
 }
 
-export const waitingSentences: Sentences<typeof waitingRefusals> = {
+export const waitingSentences: RefusalTexts<typeof waitingRefusals> = {
   WAITING_REFUSED: ({ reason }) => reasons[reason],
 }

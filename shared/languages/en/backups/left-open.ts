@@ -1,4 +1,4 @@
-import type { PaperSeries } from '../../../drawers/paper-numbers'
+import type { DocumentSeries } from '../../../drawers/paper-numbers'
 import { count, counted, isOne, listOf } from '../format'
 
 const firstOf = (all: readonly string[]) =>
@@ -85,7 +85,7 @@ export const paperNumbersText = {
     lastOrder: 'Order',
     lastReceipt: 'Receipt',
     lastInvoice: 'Invoice',
-  } satisfies Record<PaperSeries, string>,
+  } satisfies Record<DocumentSeries, string>,
   noNumber: 'Enter digits only. Ignore numbers from other tills.',
   confirm: 'Continue',
   answers: { yes: 'Yes, continue', no: 'Check again' },

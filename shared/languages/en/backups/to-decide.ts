@@ -1,4 +1,4 @@
-import type { Obstacle } from '../../../backups/obstacle'
+import type { RestoreObstacle } from '../../../backups/obstacle'
 import type { ChangeTopic, Lock } from '../../../backups/recovery'
 import { count, counted, listOf } from '../format'
 
@@ -51,7 +51,7 @@ export const toDecideText = {
     changed: () => 'The order has had a conflicting change since the restore.',
     level: () => 'Recovering order changes is a new feature that has not been enabled yet.',
     unknown: () => 'The till did not record the state of the order after this change.',
-  } as Record<Obstacle['why'], (it: string) => string>,
+  } as Record<RestoreObstacle['why'], (it: string) => string>,
   remedy: {
     taken: `Release the seat, for example by exchanging the other customer’s ticket. ${comesBack}`,
     till: `Start that till or click “Stop waiting”, as explained at the top of this page. ${comesBack}`,

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../cluster/contract'
+import type { ClusterFinding } from '../../../cluster/contract'
 import { floorsWithUsers } from '../../../cluster/etcd-floor'
 import { count, duration, listOf } from '../format'
 
@@ -10,7 +10,7 @@ export interface FindingText {
 const share = (value: number) => `${Math.round(value * 100)}%`
 
 /** Node problems and their remedies, most urgent first. */
-export const findingText: Record<Finding['is'], FindingText> = {
+export const findingText: Record<ClusterFinding['is'], FindingText> = {
   full: {
     says: (nodes, _, isSingle) =>
       `${nodes || 'The cluster'} ${isSingle || !nodes ? 'has' : 'have'} no space left`,
@@ -68,5 +68,5 @@ export const findingText: Record<Finding['is'], FindingText> = {
 }
 
 /** A finding as one sentence about the named nodes. */
-export const findingSentence = ({ is, value = 0 }: Finding, names: readonly string[]): string =>
+export const findingSentence = ({ is, value = 0 }: ClusterFinding, names: readonly string[]): string =>
   findingText[is].says(listOf(names), value, names.length === 1)

@@ -1,6 +1,6 @@
 import { counted, duration, isOne, listOf } from '../format'
 
-type Names = readonly string[]
+type ComputerNames = readonly string[]
 
 /** Text about the venue’s computers on the Health and Tills pages. */
 export const computersText = {
@@ -21,14 +21,14 @@ export const computersText = {
     third: 'For automatic failover, invite a third computer. A small one without a screen is enough.',
     two: 'Both must stay on until a third joins. If you are not adding a third, select one below and press “Make primary”.',
     votes: 'For automatic failover, make three computers voting nodes.',
-    switchOn: (names: Names) => `Switch on ${listOf(names)}, or replace any computer that has failed.`,
+    switchOn: (names: ComputerNames) => `Switch on ${listOf(names)}, or replace any computer that has failed.`,
     spare: (silent: string, spare: string) =>
       `Switch on ${silent}, or select it below and press “Stop storing data” so that ${spare} takes its place.`,
     fire: 'A fire could destroy all three, so keep a backup off site.',
     changing: 'The computers are changing roles. Leave them switched on.',
   },
   invite: 'Invite a computer',
-  throughFirst: (names: Names) =>
+  throughFirst: (names: ComputerNames) =>
     `Update ${listOf(names)}. Until then, ${isOne(names.length) ? 'it' : 'they'} can only sell while the first computer is on.`,
   mayFail: {
     aCopy: 'Standby',
@@ -36,7 +36,7 @@ export const computersText = {
     copy: (main: string) => `If ${main} fails, sales stop until you fail over to the standby.`,
     three: (on: number, all: number) => `${on} of ${all} voting nodes running. A quorum needs two.`,
   },
-  backupThere: (names: Names) => `It may be stored only on ${listOf(names)}.`,
+  backupThere: (names: ComputerNames) => `It may be stored only on ${listOf(names)}.`,
   roles: {
     main: 'primary',
     voter: 'voting node',
@@ -59,7 +59,7 @@ export const computersText = {
   on: 'Online',
   silent: 'Unreachable',
   heard: (when: string) => `Last seen ${when}`,
-  noLink: (names: Names) => `Cannot reach ${listOf(names)}`,
+  noLink: (names: ComputerNames) => `Cannot reach ${listOf(names)}`,
   choose: 'Select a computer to run a failure drill or replace it.',
   elsewhere: 'To replace this computer, open this page on another one.',
   needed: 'Sales depend on this computer, so it cannot be stopped or replaced right now.',

@@ -1,31 +1,31 @@
 import { isOne, listOf } from '../format'
 
-type Names = readonly string[]
-type When = string | undefined
+type StandstillNames = readonly string[]
+type OptionalTime = string | undefined
 
 /** Text shown to staff when too few computers are running to sell. */
 export const standstillText = {
   stopped: 'Sales have stopped.',
   starting: 'The computers are connecting to each other. Sales will start automatically.',
-  switchOn: (names: Names) => `Switch on ${listOf(names)}. Sales will then start automatically.`,
-  switchOnSome: (names: Names, needed: number) =>
+  switchOn: (names: StandstillNames) => `Switch on ${listOf(names)}. Sales will then start automatically.`,
+  switchOnSome: (names: StandstillNames, needed: number) =>
     `Switch on ${names.join(' or ')}. Only ${isOne(needed) ? 'one is' : `${needed} are`} needed.`,
   ifOn: 'If that computer is already on, check its network cable and open the box office application on it.',
   onlyCopy: 'It has the only copy of the data.',
-  asking: (names: Names, since: When) =>
+  asking: (names: StandstillNames, since: OptionalTime) =>
     `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} not responding. Has anyone failed over or restored a backup there${since ? ` since ${since}` : ''}?`,
   askingWhy: 'If you are not sure, wait. A wrong answer could lead to seats being sold twice.',
-  wait: (names: Names) => `Wait for ${listOf(names)}`,
+  wait: (names: StandstillNames) => `Wait for ${listOf(names)}`,
   askAgain: 'Change answer',
   sellHere: 'No, sell here',
-  damaged: (names: Names) => `The data on ${listOf(names)} is missing or damaged.`,
+  damaged: (names: StandstillNames) => `The data on ${listOf(names)} is missing or damaged.`,
   damagedNext: 'A manager needs to fail over to another computer or restore a backup.',
   takingOver: 'This computer is becoming the primary. Leave it switched on.',
   'shut-out': 'An admin has revoked this computer’s access.',
   clone: 'This computer’s disk is a copy of another computer’s.',
   needsCode: 'Ask an admin to create a new invitation code on another computer.',
   enterCode: 'Enter a code…',
-  broken: (names: Names) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} broken or missing…`,
+  broken: (names: StandstillNames) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} broken or missing…`,
   stuck: 'A computer is broken or missing…',
   title: 'Get sales running again',
   back: 'Back',
@@ -36,16 +36,16 @@ export const standstillText = {
   },
   takeOver: {
     title: 'Fail over to this computer',
-    look: (names: Names) =>
+    look: (names: StandstillNames) =>
       isOne(names.length)
         ? `Check in person that ${listOf(names)} is switched off and its network cable is unplugged.`
         : `Check in person that ${listOf(names)} are switched off and their network cables are unplugged.`,
-    twice: (names: Names) =>
+    twice: (names: StandstillNames) =>
       `If ${isOne(names.length) ? 'it is' : 'they are'} still running, seats will be sold twice.`,
-    has: (until: When) => `This computer has all data up to ${until ?? 'its last contact with the others'}.`,
-    missing: (names: Names) =>
+    has: (until: OptionalTime) => `This computer has all data up to ${until ?? 'its last contact with the others'}.`,
+    missing: (names: StandstillNames) =>
       `Any later sales saved only on ${listOf(names)} will be missing until ${isOne(names.length) ? `${listOf(names)} is` : 'they are'} reconnected.`,
-    go: (names: Names) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} off – fail over`,
+    go: (names: StandstillNames) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} off – fail over`,
     goOn: 'Fail over',
     there: (name: string) =>
       `${name} has the most recent data, so start the failover on that computer. This till will then reconnect automatically.`,

@@ -1,4 +1,4 @@
-import type { ListName } from '../../../events/venue-lists'
+import type { VenueListName } from '../../../events/venue-lists'
 import { counted } from '../format'
 
 /** Text for the pages that edit the venue's lists. */
@@ -10,7 +10,7 @@ export const listsText = {
     ticketTypes: 'Ticket types',
     eventTypes: 'Event types',
     locations: 'Locations',
-  } satisfies Record<ListName, string>,
+  } satisfies Record<VenueListName, string>,
   about: {
     priceTypes:
       'The first eight use the keys F1 to F8 in every event. Cashiers choose the others from a list.',
@@ -19,7 +19,7 @@ export const listsText = {
       'For example, Concert or Theatre. You can filter events by type at the counter and in reports.',
     locations:
       'The location and its address appear on tickets, in emails and in calendars. Your own halls use the venue’s address.',
-  } satisfies Record<ListName, string>,
+  } satisfies Record<VenueListName, string>,
   where: {
     label: 'Address',
     kinds: { unsaid: 'Not specified', house: 'At the venue', away: 'Elsewhere' },

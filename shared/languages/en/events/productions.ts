@@ -1,4 +1,4 @@
-import type { CalendarDay, Turn } from '../../../events/date-pattern'
+import type { CalendarDay, WeekdayRecurrence } from '../../../events/date-pattern'
 import { count, counted, format, isOne } from '../format'
 
 const performances = (n: number) => counted(n, 'performance')
@@ -45,7 +45,7 @@ export const productionText = {
     and: 'and',
     from: 'from',
     until: 'until',
-    turn: (nth: Turn['nth'], weekday: string) =>
+    turn: (nth: WeekdayRecurrence['nth'], weekday: string) =>
       nth === 'other'
         ? `every other ${weekday}`
         : `the ${nth === 'last' ? nth : ordinal(nth)} ${weekday} of the month`,

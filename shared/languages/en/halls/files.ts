@@ -1,14 +1,14 @@
 import type { Unreadable } from '../../../files/unreadable'
 import type { PlanFile } from '../../../halls/files/open'
-import type { AnswerTo, QuestionId, RejectionReason } from '../../../halls/files/reading'
+import type { PlanAnswerTo, PlanQuestionId, PlanRejectionReason } from '../../../halls/files/reading'
 import type { Sentence } from '../../sentence'
 import { bytes, count, counted, isOne, seats } from '../format'
 import { placeText } from './places'
 import { planText } from './plan'
 
 /** `ask` takes the number of items affected and the value in question. */
-type Questions = {
-  [Id in QuestionId]: { ask(n: number, about?: string): string; answers: Record<AnswerTo<Id>, string> }
+type PlanQuestionTexts = {
+  [Id in PlanQuestionId]: { ask(n: number, about?: string): string; answers: Record<PlanAnswerTo<Id>, string> }
 }
 
 const rows = (n: number) => counted(n, 'row')
@@ -18,7 +18,7 @@ const are = (n: number) => (isOne(n) ? 'is' : 'are')
 const mendLater = 'Fix it later in the editor'
 const onlyThePlan = 'Check that this is the right file, and remove everything from it except the plan.'
 
-const questions: Questions = {
+const questions: PlanQuestionTexts = {
   sheets: {
     ask: n => `The workbook has ${counted(n, 'sheet')} with seats. Are they all part of one hall?`,
     answers: { all: 'Yes, import them all', first: 'No, import only the first' },
@@ -166,7 +166,7 @@ const questions: Questions = {
   },
 }
 
-const rejections: Record<RejectionReason, (value: string) => string> = {
+const rejections: Record<PlanRejectionReason, (value: string) => string> = {
   'no-row': value => `“${value}” has no row.`,
   'no-seat': value => `“${value}” has no seat number.`,
   'no-section': value => `The section “${value}” is not defined in the file.`,

@@ -1,16 +1,16 @@
-import type { PaperJob, PrinterView } from '../../../paper/contract'
+import type { PrintJobStatus, PrinterView } from '../../../paper/contract'
 import { count, counted, isOne, listOf } from '../format'
 
-type LastDocument = 'tickets' | 'receipt' | 'reservation' | 'invoice'
+type PrintedDocumentName = 'tickets' | 'receipt' | 'reservation' | 'invoice'
 
-const papers = ({ tickets, gifts, receipt }: PaperJob) => {
+const papers = ({ tickets, gifts, receipt }: PrintJobStatus) => {
   const pieces = [tickets && counted(tickets, 'ticket'), gifts && counted(gifts, 'gift card')].flatMap(
     part => part || [],
   )
   return pieces.length === 0 ? 'Receipt' : listOf(receipt ? [...pieces, 'receipt'] : pieces)
 }
-const all = (job: PaperJob) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
-const problems: Record<NonNullable<PaperJob['problem']>, string> &
+const all = (job: PrintJobStatus) => job.tickets + (job.gifts ?? 0) + (job.receipt ? 1 : 0)
+const problems: Record<NonNullable<PrintJobStatus['problem']>, string> &
   Partial<Record<PrinterView['state'], string>> = {
   off: 'The printer is off or not connected.',
   slow: 'The printer is slow.',
@@ -30,7 +30,7 @@ const problems: Record<NonNullable<PaperJob['problem']>, string> &
 }
 
 const drawerPapers = { z: 'Z report', x: 'X report for shift', provisional: 'Count for shift', slip: 'Slip' }
-const drawerPaperIs: Record<PaperJob['state'], string> = {
+const drawerPaperIs: Record<PrintJobStatus['state'], string> = {
   waiting: 'is waiting for the printer',
   printing: 'is being printed',
   printed: 'has been printed',
@@ -38,7 +38,7 @@ const drawerPaperIs: Record<PaperJob['state'], string> = {
   failed: 'was not printed',
 }
 
-const documentNames: Record<LastDocument, string> = {
+const documentNames: Record<PrintedDocumentName, string> = {
   tickets: 'Tickets',
   receipt: 'Receipt',
   reservation: 'Reservation',
@@ -60,16 +60,16 @@ export const printingText = {
     'The shared printer cannot be reached. Check that its name is correct, the other computer is on and the printer is shared.',
   document: 'PDF',
   mail: 'Send by email',
-  asDocument: (what: LastDocument) => `${documentNames[what]} as PDF`,
+  asDocument: (what: PrintedDocumentName) => `${documentNames[what]} as PDF`,
   ticketsOf: (number: string) => `Tickets for ${number} as PDF`,
   /** Shown when nothing was printed automatically. */
-  noJob: (what: LastDocument, hasPrinter: boolean) =>
+  noJob: (what: PrintedDocumentName, hasPrinter: boolean) =>
     what !== 'tickets'
       ? documentNames[what]
       : hasPrinter
         ? 'Not printed automatically'
         : 'No printer at this till',
-  title: (job: PaperJob): string => {
+  title: (job: PrintJobStatus): string => {
     const { number, state, sent, printed } = job
     if (job.drawerPaper) return `${drawerPapers[job.drawerPaper.is]} ${number} ${drawerPaperIs[state]}`
     if (state === 'printed') return `${papers(job)} printed · ${number}`
@@ -81,7 +81,7 @@ export const printingText = {
   },
   problem: (state: PrinterView['state']): string | undefined => problems[state],
   /** @param advice replaces the default message for the job's problem */
-  detail: ({ state, problem, sent, printed, drawerPaper }: PaperJob, advice?: string): string | undefined => {
+  detail: ({ state, problem, sent, printed, drawerPaper }: PrintJobStatus, advice?: string): string | undefined => {
     const why = state === 'printed' || !problem ? undefined : (advice ?? problems[problem])
     if (state !== 'unsure') return why
     const check = drawerPaper

@@ -1,9 +1,9 @@
 import type { audienceRefusals } from '../../../audience/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
 const ask = 'Please ask at the counter.'
 
-export const audienceSentences: Sentences<typeof audienceRefusals> = {
+export const audienceSentences: RefusalTexts<typeof audienceRefusals> = {
   WINDOW_CANNOT: ({ why }) => ({
     what: {
       'no-card-terminal': 'You cannot pay here.',

@@ -1,7 +1,7 @@
 import type { callRefusals } from '../../../base/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
-export const callSentences: Sentences<typeof callRefusals> = {
+export const callSentences: RefusalTexts<typeof callRefusals> = {
   BAD_REQUEST: ({ issues }) => ({
     what: ['Some details are not valid.', ...issues.slice(0, 3).map(issueText)].join(' '),
     next: 'Correct them and try again.',

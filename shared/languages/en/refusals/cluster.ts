@@ -2,7 +2,7 @@ import { exampleFolder } from '../../../base/paths'
 import type { ClusterTask } from '../../../cluster/contract'
 import type { clusterRefusals } from '../../../cluster/refusals'
 import type { RefusalData } from '../../../contract/refusals'
-import type { Sentence, Sentences } from '../../sentence'
+import type { Sentence, RefusalTexts } from '../../sentence'
 import { isOne } from '../format'
 
 const unusableInvitation: Record<RefusalData<'INVITATION_UNUSABLE'>['reason'], Sentence> = {
@@ -48,7 +48,7 @@ const taskWords: Partial<Record<string, string>> = {
 /** The name of another admin's cluster task. A newer till may run tasks that this one does not know. */
 const clusterTaskText = (task: string): string => taskWords[task] ?? 'running another task'
 
-export const clusterSentences: Sentences<typeof clusterRefusals> = {
+export const clusterSentences: RefusalTexts<typeof clusterRefusals> = {
   RESCUE_FAILED: ({ detail }) => ({
     what: 'The operation failed. Nothing was changed.',
     next: detail,

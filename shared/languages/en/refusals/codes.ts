@@ -1,5 +1,5 @@
 import type { codeRefusals } from '../../../codes/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
 const whyUnusable = {
   unknown: 'does not exist',
@@ -12,7 +12,7 @@ const whyUnusable = {
   'other-currency': 'is in another currency',
 }
 
-export const codeSentences: Sentences<typeof codeRefusals> = {
+export const codeSentences: RefusalTexts<typeof codeRefusals> = {
   GIFT_TOO_LOW: ({ code, balanceMinor, reason }) =>
     reason
       ? {

@@ -1,5 +1,5 @@
 import type { ComputersReason, computersRefusals } from '../../../computers/refusals'
-import type { Sentence, Sentences } from '../../sentence'
+import type { Sentence, RefusalTexts } from '../../sentence'
 
 const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
   'not-shared': {
@@ -42,6 +42,6 @@ const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
   failed: { what: 'The operation failed.', next: detail },
 })
 
-export const computersSentences: Sentences<typeof computersRefusals> = {
+export const computersSentences: RefusalTexts<typeof computersRefusals> = {
   COMPUTERS_REFUSED: ({ reason, detail }) => reasons(detail)[reason],
 }

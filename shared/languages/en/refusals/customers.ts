@@ -1,8 +1,8 @@
 import { readableAddress } from '../../../base/readable-address'
 import type { customerRefusals } from '../../../customers/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
-export const peopleSentences: Sentences<typeof customerRefusals> = {
+export const peopleSentences: RefusalTexts<typeof customerRefusals> = {
   ORDERS_STILL_OPEN: ({ numbers }) => ({
     what: `Nothing was erased because a reservation, invoice or refund is still open: ${numbers.join(', ')}.`,
     next: 'You can erase the data once this has been paid or cancelled.',

@@ -1,7 +1,7 @@
 import type { drawerRefusals } from '../../../drawers/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
-export const drawerSentences: Sentences<typeof drawerRefusals> = {
+export const drawerSentences: RefusalTexts<typeof drawerRefusals> = {
   NO_SHIFT: ({ why }) => ({
     what: why === 'none' ? 'There is no drawer in this till.' : 'The business day for this drawer has ended.',
     next: 'Start a shift to take or pay out cash.',

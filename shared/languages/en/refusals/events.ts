@@ -1,8 +1,8 @@
 import type { eventRefusals } from '../../../events/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { count, isOne } from '../format'
 
-export const eventSentences: Sentences<typeof eventRefusals> = {
+export const eventSentences: RefusalTexts<typeof eventRefusals> = {
   NOT_BLOCKED: ({ places, done = [], left = [] }) => ({
     what: isOne(places.length)
       ? 'One of these seats is not held.'

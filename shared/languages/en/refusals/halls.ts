@@ -1,6 +1,6 @@
 import type { RefusalData } from '../../../contract/refusals'
 import type { hallRefusals } from '../../../halls/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { counted, isOne, listOf } from '../format'
 
 const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
@@ -37,7 +37,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
   }
 }
 
-export const hallSentences: Sentences<typeof hallRefusals> = {
+export const hallSentences: RefusalTexts<typeof hallRefusals> = {
   HALL_TAKEN: ({ name }) => ({
     what: name ? `${name} is editing this hall.` : 'Another window has taken over this hall.',
     next: 'Nothing was saved. Choose “Take over” on the plan to continue.',

@@ -1,9 +1,9 @@
 import type { orderRefusals } from '../../../orders/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { stateWords } from '../common'
 import { count, formatMoney, isOne } from '../format'
 
-export const orderSentences: Sentences<typeof orderRefusals> = {
+export const orderSentences: RefusalTexts<typeof orderRefusals> = {
   ORDER_IS: ({ number, status }) => ({
     what: `Order ${number} is ${stateWords[status].toLowerCase()}.`,
     next: 'Nothing was changed. Check the order’s current status.',

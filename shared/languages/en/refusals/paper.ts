@@ -1,7 +1,7 @@
 import type { paperRefusals } from '../../../paper/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
-export const paperSentences: Sentences<typeof paperRefusals> = {
+export const paperSentences: RefusalTexts<typeof paperRefusals> = {
   NO_PRINTER: () => ({
     what: 'This till has no printer.',
     next: 'Open the tickets as a PDF, or ask a manager to set up a printer.',

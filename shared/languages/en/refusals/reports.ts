@@ -1,7 +1,7 @@
 import type { reportRefusals } from '../../../reports/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 
-export const reportSentences: Sentences<typeof reportRefusals> = {
+export const reportSentences: RefusalTexts<typeof reportRefusals> = {
   REPORTS_NOT_READY: () => ({
     what: 'The reports are not ready yet.',
     next: 'You can keep selling. Check again in a moment.',

@@ -1,7 +1,7 @@
 import { saleKeptFor } from '../../../backups/kept-place'
 import type { BasketEnd, PlacesLeft, TakenPlace } from '../../../contract/refusals'
 import type { sellingRefusals } from '../../../selling/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { count, formatMoney, isOne } from '../format'
 
 const reasonNotOnSale = {
@@ -29,7 +29,7 @@ const howToGoOn: Record<BasketEnd, string> = {
   freed: 'Hold the seats again if they are still available.',
 }
 
-export const sellingSentences: Sentences<typeof sellingRefusals> = {
+export const sellingSentences: RefusalTexts<typeof sellingRefusals> = {
   SEAT_TAKEN: ({ taken }) => ({
     what: takenText(taken),
     next: 'No seats were held. Choose other seats.',

@@ -1,12 +1,12 @@
 import { readableAddress } from '../../../base/readable-address'
 import type { accessRefusals } from '../../../users/refusals'
-import type { Sentences } from '../../sentence'
+import type { RefusalTexts } from '../../sentence'
 import { commonText } from '../common'
 import { count, isOne } from '../format'
 
 const setOwnPin = 'Sign in with your password and choose “Your PIN” from the user menu.'
 
-export const accessSentences: Sentences<typeof accessRefusals> = {
+export const accessSentences: RefusalTexts<typeof accessRefusals> = {
   NOT_SIGNED_IN: () => ({ what: 'You are no longer signed in.', next: 'Sign in and try again.' }),
   SIGN_IN_FAILED: () => ({
     what: 'The username or password is incorrect.',

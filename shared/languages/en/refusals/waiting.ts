@@ -1,5 +1,5 @@
 import type { WaitingReason, waitingRefusals } from '../../../waiting/refusals'
-import type { Sentence, Sentences } from '../../sentence'
+import type { Sentence, RefusalTexts } from '../../sentence'
 
 const reasons: Record<WaitingReason, Sentence> = {
   listed: {
@@ -14,6 +14,6 @@ const reasons: Record<WaitingReason, Sentence> = {
   changed: { what: 'This entry has changed, or its offer is being paid for.', next: 'Check the list again.' },
 }
 
-export const waitingSentences: Sentences<typeof waitingRefusals> = {
+export const waitingSentences: RefusalTexts<typeof waitingRefusals> = {
   WAITING_REFUSED: ({ reason }) => reasons[reason],
 }

@@ -2,7 +2,7 @@ import type { Message } from '#shared/base/message'
 import { coded } from '#shared/languages/coded'
 import { LocalClusterFailure, messageOf } from '../failure'
 import type { EtcdBinary } from './binary'
-import type { Source } from './sources'
+import type { BinarySource } from './sources'
 import { floorText, isAtLeast, minorOf, oldestThatRuns } from './versions'
 
 /** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
@@ -21,7 +21,7 @@ export class Search {
     private readonly minor: string | undefined,
   ) {}
 
-  async through(sources: readonly Source[]): Promise<EtcdBinary | undefined> {
+  async through(sources: readonly BinarySource[]): Promise<EtcdBinary | undefined> {
     for (const source of sources) {
       const found = await this.ask(source)
       if (!found) continue
@@ -43,7 +43,7 @@ export class Search {
     return this.needed && !isAtLeast(version, this.needed) ? 'olderThanData' : undefined
   }
 
-  private async ask(source: Source): Promise<EtcdBinary | undefined> {
+  private async ask(source: BinarySource): Promise<EtcdBinary | undefined> {
     try {
       return await source.find()
     } catch (error) {

@@ -7,14 +7,14 @@ import { findOnPath } from './path-search'
 import { type ReleaseArchive, releaseBaseUrl, unpackRelease } from './release-archive'
 
 /** One place to get an etcd from. */
-export interface Source {
+export interface BinarySource {
   name: string
   /** @returns undefined if the source does not apply; throws if it applies but fails. */
   find(): Promise<EtcdBinary | undefined>
 }
 
 /** The sources on this computer, the user's explicit choice first. */
-export function sourcesHere(environment: NodeJS.ProcessEnv, cache: CacheFolder, minor?: string): Source[] {
+export function sourcesHere(environment: NodeJS.ProcessEnv, cache: CacheFolder, minor?: string): BinarySource[] {
   const named = environment.ETCD_BIN
   return [
     { name: 'ETCD_BIN', find: async () => (named ? await inspectEtcd(named) : undefined) },
@@ -35,7 +35,7 @@ export function sourcesElsewhere(
   cache: CacheFolder,
   release: ReleaseArchive | undefined,
   onProgress: (step: Message) => void,
-): Source[] {
+): BinarySource[] {
   const baseUrl = environment.TICKETCD_ETCD_MIRROR || releaseBaseUrl
   const packages = new DebianPackages(environment, onProgress)
   const packaged = (unpack: (draft: string) => Promise<string>) => async () =>

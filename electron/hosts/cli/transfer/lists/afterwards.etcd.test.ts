@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { type Entry, floorId } from '#shared/imports/entries'
+import { type ImportEntry, floorId } from '#shared/imports/entries'
 import { bringInParts } from '#shared/imports/in-parts'
 import { auditKeyspace } from '../../../../checks/audit/audit-keyspace'
 import { checkFigures } from '../../../../checks/report-check'
@@ -29,7 +29,7 @@ const past = {
 }
 const entries = ['play', 'gala', past].flatMap((performance, n) =>
   [0, 1].map(
-    (slot): Entry<'tickets'> => ({
+    (slot): ImportEntry<'tickets'> => ({
       order: {
         key: `K${slot}${n}`,
         buyer: { name: `Guest ${slot}`, email: `guest${slot}@example.org` },

@@ -1,17 +1,17 @@
 import { writeFile } from 'node:fs/promises'
 import { extname } from 'node:path'
-import { kinds, type Kind as ListKind } from '#shared/imports/entries'
+import { kinds, type ImportKind as ListKind } from '#shared/imports/entries'
 import { archiveOf } from '#shared/imports/file/everything'
 import { csvOf } from '#shared/imports/file/write'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import { commandActor } from '../../trail'
-import type { Kind } from '../kind'
+import type { TransferKind } from '../kind'
 import { withImports } from './venue'
 
 const help = `export ${kinds.join('|')} FILE writes a CSV file that import reads. export everything FILE writes them all, as a ZIP archive.`
 
-export const exportList = (kind: ListKind | 'everything'): Kind['export'] => ({
+export const exportList = (kind: ListKind | 'everything'): TransferKind['export'] => ({
   help,
   takesId: false,
   async run({ path }, invocation) {

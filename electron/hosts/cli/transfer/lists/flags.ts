@@ -1,11 +1,11 @@
 import { joined } from '#shared/base/folded'
-import type { Kind } from '#shared/imports/entries'
-import type { Match } from '#shared/imports/file/column-looks'
+import type { ImportKind } from '#shared/imports/entries'
+import type { ColumnMapping } from '#shared/imports/file/column-looks'
 import { matchOf } from '#shared/imports/file/columns'
 import { fieldsOf } from '#shared/imports/file/fields'
-import { type Answers, answersTo, namesTheVenue } from '#shared/imports/file/questions'
-import type { Table } from '#shared/imports/file/table'
-import { type Command, CommandFailure, type Invocation } from '../../command'
+import { type ImportAnswers, answersTo, namesTheVenue } from '#shared/imports/file/questions'
+import type { ImportTable } from '#shared/imports/file/table'
+import { type CliCommand, CommandFailure, type Invocation } from '../../command'
 import { shopFlags, shopOptions } from '../ticketcd/flags'
 
 const { 'full-hashes': _, ...shared } = shopOptions
@@ -17,7 +17,7 @@ export const listOptions = {
   sheet: { type: 'string' },
   agency: { type: 'string' },
   final: { type: 'boolean' },
-} satisfies Command['options']
+} satisfies CliCommand['options']
 
 export type ListFlags = ReturnType<typeof listFlags>
 
@@ -33,7 +33,7 @@ export function listFlags(invocation: Invocation) {
     locale: { dates, ...terms },
     ...flags
   } = shopFlags({ ...invocation, values: { ...invocation.values, 'take-back': false } })
-  const answers: Answers = dates ? { 'date-order': dates } : {}
+  const answers: ImportAnswers = dates ? { 'date-order': dates } : {}
   for (const [key = '', answer = ''] of pairsIn(invocation.values.answers)) {
     const [id] = key.split(':')
     const offered: readonly string[] | undefined = Object.entries(answersTo).find(([own]) => own === id)?.[1]
@@ -57,7 +57,7 @@ export function listFlags(invocation: Invocation) {
 }
 
 /** The match of the columns, with what `--columns` says. @throws CommandFailure */
-export function matchWith({ columns }: ListFlags, table: Table, kind: Kind): Match {
+export function matchWith({ columns }: ListFlags, table: ImportTable, kind: ImportKind): ColumnMapping {
   const match = matchOf(table, kind)
   for (const [heading = '', name = ''] of columns) {
     const at = table.headings.findIndex(

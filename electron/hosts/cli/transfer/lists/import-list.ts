@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { checkSize } from '#shared/files/unreadable'
-import type { Kind as ListKind } from '#shared/imports/entries'
+import type { ImportKind as ListKind } from '#shared/imports/entries'
 import { writesAny } from '#shared/imports/fates'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
 import { asPriced } from '#shared/imports/file/outcome'
-import { nameWithSheet, openTable, type Table } from '#shared/imports/file/table'
+import { nameWithSheet, openTable, type ImportTable } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import { bringInParts, noVerdicts } from '#shared/imports/in-parts'
 import { byReason } from '#shared/imports/staying'
@@ -18,7 +18,7 @@ import type { Imports } from '../../../../services/imports/lists/service'
 import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'
 import { commandActor } from '../../trail'
-import type { Imported, Kind } from '../kind'
+import type { Imported, TransferKind } from '../kind'
 import { type ListFlags, listFlags, listOptions, matchWith } from './flags'
 import { plainReport, reportOf } from './report'
 import { withImports } from './venue'
@@ -38,7 +38,7 @@ stopped, run it again. A later file changes what has changed.
 With --json the last line is {"kind","read","written","rejected","unchanged","questions":[…],"rejections":[…],"ok"}.
 Tickets and gift cards add "totalMinor", and tickets add "proof".`
 
-export const importList = (kind: ListKind): Kind['import'] => ({
+export const importList = (kind: ListKind): TransferKind['import'] => ({
   help,
   options: listOptions,
   async run(path, invocation) {
@@ -66,7 +66,7 @@ export const importList = (kind: ListKind): Kind['import'] => ({
 })
 
 /** @throws CommandFailure */
-export async function tableIn(path: string, { values }: Pick<Invocation, 'values'>): Promise<Table> {
+export async function tableIn(path: string, { values }: Pick<Invocation, 'values'>): Promise<ImportTable> {
   const sheet = values.sheet === undefined ? undefined : String(values.sheet)
   const unreadable = (cause: unknown) => {
     throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
@@ -87,7 +87,7 @@ export async function tableIn(path: string, { values }: Pick<Invocation, 'values
 interface ListFile extends Pick<Invocation, 'signal'> {
   kind: ListKind
   name: string
-  table: Table
+  table: ImportTable
   flags: ListFlags
 }
 

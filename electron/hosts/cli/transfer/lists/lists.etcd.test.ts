@@ -7,14 +7,14 @@ import { allUnder } from '../../../../cluster/etcd/all-under'
 import { put } from '../../../../cluster/etcd/txn'
 import { keyspace } from '../../../../data/keyspace'
 import { answerOf } from '../../../../tools/testing/cli'
-import { type Foyer, refusalOf } from '../../../../tools/testing/foyer'
+import { type TestFoyer, refusalOf } from '../../../../tools/testing/foyer'
 import { openHall } from '../../../../tools/testing/hall'
 import { type Importing, startImporting } from '../../../../tools/testing/importing'
 import { quietLog } from '../../../../tools/testing/log'
 import { holdSingle } from '../../../../tools/testing/season-venue'
 import { cash, newSale } from '../../../../tools/testing/terminal'
 
-let foyer: Foyer
+let foyer: TestFoyer
 let folder: string
 let run: Importing['run']
 let imported: Importing['imported']

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { ProofRow } from '#shared/imports/file/outcome'
+import type { ImportCheckRow } from '#shared/imports/file/outcome'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { seededRandom } from '../../../../services/demo/venue/random'
@@ -66,7 +66,7 @@ it.each([1, 2, 3, 5, 6, 8])(
     const shown = `${files[1]?.join('\n')}\n\n${again.said}`
     expect(again, shown).toMatchObject({ ok: true, wouldWrite: 0 })
     expect(again.said, shown).not.toContain('not in this one')
-    for (const { old: listed, new: here, changedHere } of again.proof as ProofRow[])
+    for (const { old: listed, new: here, changedHere } of again.proof as ImportCheckRow[])
       expect(here.minor + (changedHere?.minor ?? 0), shown).toBe(listed.minor)
 
     const path = join(venue.folder, 'own.csv')

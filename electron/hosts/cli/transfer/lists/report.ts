@@ -1,5 +1,5 @@
 import type { Verdicts } from '#shared/imports/contract'
-import { comesIn, countedAs, countOf, type Fate, traitsOf, writtenOf } from '#shared/imports/fates'
+import { comesIn, countedAs, countOf, type ImportOutcome, traitsOf, writtenOf } from '#shared/imports/fates'
 import {
   answerText,
   linesOf,
@@ -22,7 +22,7 @@ export const plainReport = (lines: string[], ok: boolean): Imported => ({
   result: { read: 0, written: 0, rejected: 0, questions: [], ok },
 })
 
-export interface Outcome {
+export interface ListImportOutcome {
   understood: Understood
   venue: VenueTerms
   verdicts: Verdicts
@@ -33,7 +33,7 @@ export interface Outcome {
   notes: string[]
 }
 
-export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, notes }: Outcome): Imported {
+export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, notes }: ListImportOutcome): Imported {
   const { found, read } = understood
   const { fates } = verdicts
   const rejected = rejectedOf(understood, verdicts, venue)
@@ -57,7 +57,7 @@ export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, n
     text: rejectionText(rejection, text),
   }))
   const counts = Object.entries(text.fates).map(
-    ([fate, name]) => [name, countOf(fates, fate as Fate)] as const,
+    ([fate, name]) => [name, countOf(fates, fate as ImportOutcome)] as const,
   )
   const unlisted = linesOf(
     { ...found, entries: unlistedOf(understood, verdicts) } as typeof found,
@@ -87,7 +87,7 @@ export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, n
     ...(refused.length > shown.rejected ? [text.more(refused.length - shown.rejected)] : []),
     ...(proof?.length ? proofTable(proof, text, formatMoney).map(cells => cells.join(' | ')) : []),
     ...counts.flatMap(([name, n]) => (n > 0 ? `${name}: ${n}.` : [])),
-    ...(Object.keys(text.fates) as Fate[])
+    ...(Object.keys(text.fates) as ImportOutcome[])
       .filter(fate => fate === 'changed' || traitsOf(fate).needsLook)
       .flatMap(fate =>
         isTrial

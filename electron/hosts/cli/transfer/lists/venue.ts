@@ -1,7 +1,7 @@
 import { createImports, type Imports } from '../../../../services/imports/lists/service'
-import type { Access } from '../../cluster-access'
+import type { ClusterAccessOptions } from '../../cluster-access'
 import { withReplica } from '../with-replica'
 
 /** Runs `work` with the imports' service, as a till does. @throws CommandFailure in place of a refusal */
-export const withImports = <T>(access: Access, work: (imports: Imports) => Promise<T>): Promise<T> =>
+export const withImports = <T>(access: ClusterAccessOptions, work: (imports: Imports) => Promise<T>): Promise<T> =>
   withReplica(access, parts => work(createImports(parts)))

@@ -6,7 +6,7 @@ import { pretixJsonOf } from '#shared/halls/files/pretix/write-pretix'
 import { type HallPlan, seatsIn } from '#shared/halls/plan'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
-import type { Kind } from '../kind'
+import type { TransferKind } from '../kind'
 import { named, namesOf, type PlanTarget, withVenue } from './venue'
 
 const writers: Record<string, (plan: HallPlan, name: string, venue: PlanTarget) => string> = {
@@ -14,7 +14,7 @@ const writers: Record<string, (plan: HallPlan, name: string, venue: PlanTarget) 
   '.json': pretixJsonOf,
 }
 
-export const exportPlan: Kind['export'] = {
+export const exportPlan: TransferKind['export'] = {
   takesId: true,
   help: `export plan ID FILE exports a seating plan, in this application's CSV format if FILE ends in .csv, or for pretix if it
 ends in .json. ID is HALL, HALL/LAYOUT or HALL/LAYOUT/VERSION, using names or ids. The default version is the published

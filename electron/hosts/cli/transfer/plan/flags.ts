@@ -1,6 +1,6 @@
-import { type Answers, answersTo, type QuestionId } from '#shared/halls/files/reading'
+import { type PlanAnswers, answersTo, type PlanQuestionId } from '#shared/halls/files/reading'
 import { hallName, licensedCapacity } from '#shared/halls/halls'
-import { type Command, CommandFailure, type Invocation } from '../../command'
+import { type CliCommand, CommandFailure, type Invocation } from '../../command'
 
 export const planOptions = {
   hall: { type: 'string' },
@@ -10,7 +10,7 @@ export const planOptions = {
   draft: { type: 'boolean' },
   'allow-rejected': { type: 'boolean' },
   'take-over': { type: 'boolean' },
-} satisfies Command['options']
+} satisfies CliCommand['options']
 
 export type PlanFlags = ReturnType<typeof planFlags>
 
@@ -35,7 +35,7 @@ export function planFlags({ values }: Invocation) {
   }
 }
 
-function answersIn(text: string): Answers {
+function answersIn(text: string): PlanAnswers {
   const pairs = text
     .split(',')
     .flatMap(pair => (pair.trim() ? [pair.split('=').map(part => part.trim().toLowerCase())] : []))
@@ -46,7 +46,7 @@ function answersIn(text: string): Answers {
         `There is no question "${id}". The questions are ${Object.keys(answersTo).join(', ')}.`,
         2,
       )
-    const offered: readonly string[] = answersTo[id as QuestionId]
+    const offered: readonly string[] = answersTo[id as PlanQuestionId]
     if (!offered.includes(answer))
       throw new CommandFailure(`The answers to ${id} are ${offered.join(', ')}.`, 2)
   }

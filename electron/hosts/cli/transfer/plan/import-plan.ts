@@ -9,14 +9,14 @@ import { placesOf } from '#shared/halls/plan'
 import { planFilesText as text } from '#shared/languages/en/halls/files'
 import { CommandFailure } from '../../command'
 import { whyNot } from '../../file-argument'
-import type { Imported, Kind } from '../kind'
+import type { Imported, TransferKind } from '../kind'
 import { notSetUp } from '../with-replica'
 import { type PlanFlags, planFlags, planOptions } from './flags'
 import { obstaclesOf, refusedReport, reportOf } from './report'
 import { store, targetOf } from './store'
 import { type PlanTarget, withVenue } from './venue'
 
-export const importPlan: Kind['import'] = {
+export const importPlan: TransferKind['import'] = {
   help: `--as plan imports a seating plan from pretix JSON, from a list or drawing in CSV, .xlsx or .ods, from SVG, or from this
 application's CSV format. The plan becomes a new hall or the next version of a layout, and is published if it has no
 problems. Otherwise it is saved as a draft and the exit status is 1. Existing performances are not affected.

@@ -1,5 +1,5 @@
-import { answersTo, keyOf, type Question } from '#shared/halls/files/reading'
-import { faultsOf, openQuestionsOf, type Trial } from '#shared/halls/files/trial'
+import { answersTo, keyOf, type PlanQuestion } from '#shared/halls/files/reading'
+import { faultsOf, openQuestionsOf, type PlanImportPreview } from '#shared/halls/files/trial'
 import { problemsOf, stopsPublishing } from '#shared/halls/problems'
 import { planFilesText as text } from '#shared/languages/en/halls/files'
 import { planText } from '#shared/languages/en/halls/plan'
@@ -9,7 +9,7 @@ import { seatsAsRead } from './as-read'
 const rejectionsShown = 20
 
 /** Why a plan cannot be published, in sentences; none if it can. */
-export function obstaclesOf(trial: Trial, capacity: number | undefined, allowsRejected: boolean): string[] {
+export function obstaclesOf(trial: PlanImportPreview, capacity: number | undefined, allowsRejected: boolean): string[] {
   const problems = problemsOf(trial.plan, capacity)
     .filter(({ kind }) => stopsPublishing[kind])
     .map(({ kind, count, limit = 0, name = '', seats: [one] }) => {
@@ -26,7 +26,7 @@ export function obstaclesOf(trial: Trial, capacity: number | undefined, allowsRe
   ]
 }
 
-const inWords = ({ id, about, answer, count, examples }: Question) => ({
+const inWords = ({ id, about, answer, count, examples }: PlanQuestion) => ({
   id: keyOf({ id, about }),
   text: text.questions[id].ask(count, about),
   count,
@@ -35,7 +35,7 @@ const inWords = ({ id, about, answer, count, examples }: Question) => ({
   answers: answersTo[id],
 })
 
-function questionLines(asked: Question) {
+function questionLines(asked: PlanQuestion) {
   const { id, text: question, examples, count, answer, answers } = inWords(asked)
   const words: Record<string, string> = text.questions[asked.id].answers
   return [
@@ -46,7 +46,7 @@ function questionLines(asked: Question) {
 
 /** @param end what has become of the plan. `written` counts its seats */
 export function reportOf(
-  trial: Trial,
+  trial: PlanImportPreview,
   obstacles: string[],
   end: { sentence: string; written: number; more?: object },
 ): Imported {

@@ -8,16 +8,16 @@ import { ClusterFailure } from '../../../../cluster/etcd/model'
 import { CommandFailure } from '../../command'
 import { commandActor } from '../../trail'
 import type { PlanFlags } from './flags'
-import { type Layout, named, namesOf, type PlanTarget } from './venue'
+import { type HallLayoutRow, named, namesOf, type PlanTarget } from './venue'
 
 /** The layout that a file goes into. It and its hall may not exist yet. */
-export interface Target extends Input<'halls', 'create'> {
+export interface PlanImportTarget extends Input<'halls', 'create'> {
   /** The plan whose ids the file's seats get. */
   before: HallPlan
 }
 
 /** @throws CommandFailure if the layout is unclear, or somebody's work would be lost */
-export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: string }): Promise<Target> {
+export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: string }): Promise<PlanImportTarget> {
   const hall = named(venue.halls.list.state().halls, one => one.hallId, flags.hall)
   const layouts = hall?.layouts ?? []
   if (!flags.layout && layouts.length > 1)
@@ -43,7 +43,7 @@ export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: str
   }
 }
 
-function checkUndisturbed({ name, editor }: HallRow, layout: Layout | undefined): void {
+function checkUndisturbed({ name, editor }: HallRow, layout: HallLayoutRow | undefined): void {
   const draft = layout?.versions.find(({ state }) => state === 'draft')
   const unless = 'Nothing was written. Add --take-over to continue anyway.'
   if (editor) throw new CommandFailure(`${editor.name} is editing ${name}. ${unless}`)
@@ -56,7 +56,7 @@ function checkUndisturbed({ name, editor }: HallRow, layout: Layout | undefined)
 /** Saves `plan` as a page would. @returns its version, and whether the venue's level kept it a draft */
 export async function store(
   { halls }: PlanTarget,
-  { before: _, ...target }: Target,
+  { before: _, ...target }: PlanImportTarget,
   plan: HallPlan,
   { publishes, takeOver }: { publishes: boolean; takeOver: boolean },
 ): Promise<{ version: number; needsNewerFormat?: boolean }> {

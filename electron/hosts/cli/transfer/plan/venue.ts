@@ -7,13 +7,13 @@ import type { HallPlan } from '#shared/halls/plan'
 import { catalogues } from '#shared/languages/all'
 import type { Catalogue } from '#shared/languages/index'
 import { settingOf, venueOf } from '../../../../data/replica'
-import { createHalls, type Halls } from '../../../../services/halls/service'
-import type { Access } from '../../cluster-access'
+import { createHalls, type HallService } from '../../../../services/halls/service'
+import type { ClusterAccessOptions } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { withReplica } from '../with-replica'
 
 export interface PlanTarget {
-  halls: Halls
+  halls: HallService
   /** The words of the venue's books. */
   words: Catalogue
   /** Until then a plan can only be a draft. */
@@ -22,7 +22,7 @@ export interface PlanTarget {
 }
 
 /** Runs `work` with the halls' service, as a till does. @throws CommandFailure in place of a refusal */
-export function withVenue<T>(invocation: Access, work: (venue: PlanTarget) => Promise<T>): Promise<T> {
+export function withVenue<T>(invocation: ClusterAccessOptions, work: (venue: PlanTarget) => Promise<T>): Promise<T> {
   return withReplica(invocation, parts => {
     const { state } = parts.replica
     const halls = createHalls(parts)
@@ -35,7 +35,7 @@ export function withVenue<T>(invocation: Access, work: (venue: PlanTarget) => Pr
   })
 }
 
-export type Layout = HallRow['layouts'][number]
+export type HallLayoutRow = HallRow['layouts'][number]
 
 /** Finds a hall or a layout by its id or its name. @throws CommandFailure if several have that name */
 export function named<T extends { name: string }>(

@@ -1,9 +1,9 @@
-import type { Shop, ShopEvent } from '../../../../services/imports/file/shop'
+import type { ImportedShop, ShopEvent } from '../../../../services/imports/file/shop'
 
 const eventsShown = 50
 
 /** The dates of a file beside what they were taken for: those of its events, and of its first and last purchase. */
-export function datesAsRead({ events, sales }: Shop, timeZone: string): string[] {
+export function datesAsRead({ events, sales }: ImportedShop, timeZone: string): string[] {
   const day = new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'long' })
   const time = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'short' })
   const read = ({ text, atMs, hasTime }: ShopEvent['date']) =>

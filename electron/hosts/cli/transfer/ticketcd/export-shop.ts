@@ -8,9 +8,9 @@ import { withCluster } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import { commandActor, commandAuditLog } from '../../trail'
-import type { Kind } from '../kind'
+import type { TransferKind } from '../kind'
 
-export const exportShop: Kind['export'] = {
+export const exportShop: TransferKind['export'] = {
   takesId: false,
   help: `export ticketcd FILE exports the venue's customers, events and sales as one JSON object in TickETCD's format. It
 includes names and addresses, but no passwords.

@@ -1,6 +1,6 @@
 import { isTimeZone } from '#shared/base/local-time'
 import type { Locale } from '../../../../services/imports/file/shapes'
-import { type Command, CommandFailure, type Invocation } from '../../command'
+import { type CliCommand, CommandFailure, type Invocation } from '../../command'
 
 export const shopOptions = {
   'allow-rejected': { type: 'boolean' },
@@ -9,7 +9,7 @@ export const shopOptions = {
   dates: { type: 'string' },
   'full-hashes': { type: 'boolean' },
   'take-back': { type: 'boolean' },
-} satisfies Command['options']
+} satisfies CliCommand['options']
 
 export type ShopFlags = ReturnType<typeof shopFlags>
 

@@ -6,11 +6,11 @@ import type { StoredImport } from '../../../../data/keyspace/imports'
 import type { Log } from '../../../../platform/logging/log'
 import { readFile } from '../../../../platform/os/file-system'
 import { ImportFailure } from '../../../../services/imports/failure'
-import { type Line, linesOf, noAggregates } from '../../../../services/imports/file/lines'
+import { type ShopFileLine, linesOf, noAggregates } from '../../../../services/imports/file/lines'
 import { readShop } from '../../../../services/imports/file/read-shop'
 import { kindOfKey } from '../../../../services/imports/file/shapes'
 import {
-  type Checked,
+  type ValidatedShop,
   findImport,
   fingerprintOf,
   importInto,
@@ -24,7 +24,7 @@ import { withCluster } from '../../cluster-access'
 import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'
 import { commandActor, commandAuditLog } from '../../trail'
-import type { Imported, Kind } from '../kind'
+import type { Imported, TransferKind } from '../kind'
 import { datesAsRead } from './as-read'
 import { type ShopFlags, shopFlags, shopOptions } from './flags'
 import { plainReport, reportOf } from './report'
@@ -32,7 +32,7 @@ import { plainReport, reportOf } from './report'
 const bytesAtMost = 200_000_000
 const builtOnShown = 10
 
-export const importShop: Kind['import'] = {
+export const importShop: TransferKind['import'] = {
   help: `--as ticketcd imports TickETCD's users, events, tickets, purchases, favourites and notifications, from its generated
 JSON or from etcdctl output. If any line is invalid, it is listed, nothing is written, and the exit status is 1.
 If the command is interrupted, run it again to continue. Records that already exist are not written twice.
@@ -64,7 +64,7 @@ With --json the last line is {"kind":"ticketcd","read","written","rejected","use
   },
 }
 
-async function linesIn(path: string): Promise<Line[]> {
+async function linesIn(path: string): Promise<ShopFileLine[]> {
   const unreadable = (cause: unknown) => {
     throw new CommandFailure(`${path} cannot be read: ${whyNot(cause)}.`, 1, { cause })
   }
@@ -81,7 +81,7 @@ const importerAt = (connection: Connection) => ({
   by: commandActor(),
 })
 
-function unwritten(checked: Checked, flags: ShopFlags, asRead: string[] = []): Imported {
+function unwritten(checked: ValidatedShop, flags: ShopFlags, asRead: string[] = []): Imported {
   const ok = !mustAsk(checked, flags)
   const advice =
     ok || checked.questions.every(({ id }) => id === 'date-order')
@@ -94,7 +94,7 @@ function unwritten(checked: Checked, flags: ShopFlags, asRead: string[] = []): I
   })
 }
 
-function trialOf(lines: readonly Line[], flags: ShopFlags): Imported {
+function trialOf(lines: readonly ShopFileLine[], flags: ShopFlags): Imported {
   const locale = { currency: 'EUR', timeZone: 'UTC', ...flags.locale }
   const shop = readShop(lines, locale)
   return unwritten(
@@ -106,7 +106,7 @@ function trialOf(lines: readonly Line[], flags: ShopFlags): Imported {
 
 async function imported(
   { connection, log, signal }: { connection: Connection; log: Log; signal: AbortSignal },
-  lines: readonly Line[],
+  lines: readonly ShopFileLine[],
   flags: ShopFlags,
 ): Promise<Imported> {
   const into = { ...importerAt(connection), venue: await readVenueState(connection, log), signal }
@@ -118,7 +118,7 @@ async function imported(
   return reportOf(checked, { sentences, isWritten, ok: true })
 }
 
-function notesOn({ shop }: Checked, { importId, terms }: StoredImport, hashesFully: boolean): string[] {
+function notesOn({ shop }: ValidatedShop, { importId, terms }: StoredImport, hashesFully: boolean): string[] {
   const admins = shop.users.filter(({ role }) => /^\s*admin/i.test(role)).map(({ oldName }) => oldName)
   return [
     admins.length > 0 &&

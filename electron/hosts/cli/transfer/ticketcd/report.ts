@@ -1,10 +1,10 @@
 import { counted } from '#shared/languages/en/format'
-import type { Checked } from '../../../../services/imports/venue/import'
+import type { ValidatedShop } from '../../../../services/imports/venue/import'
 import { harmless, type Imported } from '../kind'
 
 /** @param end what has become of the file */
 export function reportOf(
-  { read, shop, questions: all }: Checked,
+  { read, shop, questions: all }: ValidatedShop,
   end: { sentences: string[]; isWritten: boolean; ok: boolean },
 ): Imported {
   const questions = all.toSorted((a, b) => a.line - b.line)

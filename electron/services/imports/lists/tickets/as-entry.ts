@@ -1,17 +1,17 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { oldPapersOf } from '#shared/orders/elsewhere'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
-import { isStillThere, type Match, wasRefunded } from './matching'
+import { isStillThere, type TicketMatch, wasRefunded } from './matching'
 
 /**
  * What the venue has of a row, for the trial: those of these tickets that are for the first one's performance.
  * @param wasPaid as their order was before this file
  */
 export function asEntry(
-  all: readonly [Match, ...Match[]],
+  all: readonly [TicketMatch, ...TicketMatch[]],
   wasPaid: boolean,
   name: string | undefined,
-): Entry<'tickets'> {
+): ImportEntry<'tickets'> {
   // Of a party that has lost some tickets here, the venue still has the others.
   const left = all.filter(match => isStillThere(match) && !match.old.isCancelled)
   const [first = all[0], ...more] = left.length > 0 ? left : all

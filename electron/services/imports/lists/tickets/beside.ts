@@ -1,5 +1,5 @@
 import { isSameName } from '#shared/events/venue-lists'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { packageLimits } from '#shared/seasons/package'
 import { allUnder } from '../../../../cluster/etcd/all-under'
 import { put, remove } from '../../../../cluster/etcd/txn'
@@ -7,25 +7,25 @@ import { keyspace } from '../../../../data/keyspace'
 import { orderIdsOf, readOrders } from '../../../orders'
 import {
   changed,
-  type Held,
+  type ExistingRecord,
   isFromFiles,
   isUntouched,
   made,
   markedAgain,
   newHeld,
-  type Occasion,
+  type ListImportContext,
   readAll,
-  type Stored,
-  type Taken,
+  type ImportableRecord,
+  type EntryImportResult,
 } from '../shelf'
 import { shortHash } from './order'
 import { readImported } from './orders'
 
 /* The small records that an import of tickets writes beside its orders. */
 
-function saved<Value extends Stored>(
+function saved<Value extends ImportableRecord>(
   kind: { encode(value: Value): string },
-  held: Held<Value>,
+  held: ExistingRecord<Value>,
   value: Value,
 ) {
   held.value = value
@@ -41,7 +41,7 @@ const seasonMs = 330 * 86_400_000
  * The packages that subscribers have. One that the venue lacks is made, without prices and not on sale, so that it can be
  * renewed.
  */
-export async function openPackages({ parts: { connection, replica }, importId }: Occasion) {
+export async function openPackages({ parts: { connection, replica }, importId }: ListImportContext) {
   const kind = keyspace.package
   const records = await readAll(connection, kind)
   const starts = new Map<string, string>()
@@ -49,8 +49,8 @@ export async function openPackages({ parts: { connection, replica }, importId }:
     starts.get(eventId) ?? replica.state.inventories.get(eventId)?.event?.value.start ?? ''
   return {
     records,
-    nameOf: ({ value }: Held<StoredPackage>) => value.name,
-    async restore(held: Held<StoredPackage>, value: StoredPackage | undefined) {
+    nameOf: ({ value }: ExistingRecord<StoredPackage>) => value.name,
+    async restore(held: ExistingRecord<StoredPackage>, value: StoredPackage | undefined) {
       const { packageId, eventIds } = held.value
       const isFollowed = records.some(record => record.value.follows === packageId)
       if (value) return saved(kind, held, value)()
@@ -61,7 +61,7 @@ export async function openPackages({ parts: { connection, replica }, importId }:
     take(
       name: string,
       { eventId, start, currency }: { eventId: string; start: string; currency: string },
-    ): Taken<StoredPackage> & { held: Held<StoredPackage> } {
+    ): EntryImportResult<StoredPackage> & { held: ExistingRecord<StoredPackage> } {
       starts.set(eventId, start)
       const named = records.filter(({ value }) => isSameName(value.brought?.oldId ?? value.name, name))
       const known = named.find(({ value }) => value.eventIds.includes(eventId))
@@ -99,10 +99,10 @@ export async function openPackages({ parts: { connection, replica }, importId }:
   }
 }
 
-type StoredList = ReturnType<typeof keyspace.agencyList.read>
+type StoredAgencyList = ReturnType<typeof keyspace.agencyList.read>
 
 /** Whose lists have come, and which were final. */
-export async function openLists({ parts: { connection }, importId }: Occasion) {
+export async function openLists({ parts: { connection }, importId }: ListImportContext) {
   const kind = keyspace.agencyList
   let orders: ReturnType<typeof readImported> | undefined
   const records = await readAll(connection, kind)
@@ -116,7 +116,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
   /** The lists that lose tickets when this import is taken back. */
   const shortened = new Set<string>()
   /** A list that became final after this import may have had its tickets too. */
-  const isOutdated = ({ key, value }: Held<StoredList>) =>
+  const isOutdated = ({ key, value }: ExistingRecord<StoredAgencyList>) =>
     shortened.has(key) &&
     value.isFinal &&
     !(isUntouched(value) && (began.get(value.brought?.importId ?? '') ?? '') < (began.get(importId) ?? ''))
@@ -130,7 +130,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
         .filter(isOutdated)
         .map(held => saved(kind, held, markedAgain(held.value, { ...held.value, isFinal: false }))()),
     nameOf: () => '',
-    async restore(held: Held<StoredList>, value: StoredList | undefined) {
+    async restore(held: ExistingRecord<StoredAgencyList>, value: StoredAgencyList | undefined) {
       const { eventId, agency } = held.value
       orders ??= readImported({ connection })
       const hasTickets = (await orders).some(
@@ -145,9 +145,9 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
     },
     take(
       eventId: string,
-      { name: agency, isFinal: isSaidFinal }: NonNullable<Entry<'tickets'>['agency']>,
+      { name: agency, isFinal: isSaidFinal }: NonNullable<ImportEntry<'tickets'>['agency']>,
       { row, isRefused }: { row: string; isRefused: boolean },
-    ): Taken<StoredList> {
+    ): EntryImportResult<StoredAgencyList> {
       const key = kind.key(eventId, agency)
       const lacking = refusedRows.get(key) ?? new Set()
       refusedRows.set(key, lacking)
@@ -158,7 +158,7 @@ export async function openLists({ parts: { connection }, importId }: Occasion) {
         const value = isSaidFinal && changed(held.value, { isFinal }, importId)
         return value ? { fate: 'changed', write: saved(kind, held, value) } : { fate: 'same' }
       }
-      const fresh = newHeld(key, made<StoredList>({ v: 1, eventId, agency, isFinal }, { importId }))
+      const fresh = newHeld(key, made<StoredAgencyList>({ v: 1, eventId, agency, isFinal }, { importId }))
       records.push(fresh)
       return { fate: isFinal ? 'changed' : 'same', write: saved(kind, fresh, fresh.value) }
     },

@@ -1,39 +1,39 @@
 import { personKey } from '#shared/customers/surname'
-import type { Entry } from '#shared/imports/entries'
-import type { Fate } from '#shared/imports/fates'
+import type { ImportEntry } from '#shared/imports/entries'
+import type { ImportOutcome } from '#shared/imports/fates'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { User } from '../../../../data/keyspace'
 import { areAlike, phoneEnd, wordsOf } from '../../../customers'
 import { customerShelf } from '../customers'
 import { isAlike } from '../like-names'
 import { once } from '../once'
-import { isFromFiles, type Occasion, type Turn, unchangedFrom } from '../shelf'
-import type { Known } from './orders'
+import { isFromFiles, type ListImportContext, type ImportBatch, unchangedFrom } from '../shelf'
+import type { KnownOrder } from './orders'
 
-type Sold = Entry<'tickets'>
+type BuyerSaleEntry = ImportEntry<'tickets'>
 
 /** An order may still have the name that its buyer had then. */
-const isSamePerson = (had: User, { name, oldId, email }: Entry<'customers'>) =>
+const isSamePerson = (had: User, { name, oldId, email }: ImportEntry<'customers'>) =>
   personKey(had.name) === personKey(name) ||
   (oldId && oldId === had.brought?.oldId) ||
   (email && email.toLowerCase() === had.email?.toLowerCase())
 
 /** Whether a customer has a like name, or had one before a later list. */
-function hadName(had: User, said: Entry<'customers'>): boolean {
+function hadName(had: User, said: ImportEntry<'customers'>): boolean {
   const earlier = unchangedFrom(had)
   return isAlike(said, had) || (earlier !== undefined && hadName(earlier, said))
 }
 
 /** The customers that the rows of a list of tickets name. They are read only if a row names one. */
-export function openBuyers(occasion: Occasion) {
+export function openBuyers(occasion: ListImportContext) {
   const customers = once(() => customerShelf(occasion, { fillsOnly: true }))
   const people = once(
     async () => new Map((await customers()).records.map(({ value }) => [value.username, value])),
   )
-  let last: { key: string; username: string | undefined; fate: Fate | undefined } | undefined
+  let last: { key: string; username: string | undefined; fate: ImportOutcome | undefined } | undefined
 
   /** Finds or makes the buyer of a row's order. @returns the username */
-  async function buyerOf({ order }: Sold, turn: Turn): Promise<string | undefined> {
+  async function buyerOf({ order }: BuyerSaleEntry, turn: ImportBatch): Promise<string | undefined> {
     if (last?.key !== order.key) {
       const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
       if (taken) await turn.writeFirst(taken)
@@ -46,7 +46,7 @@ export function openBuyers(occasion: Occasion) {
     customers,
     buyerOf,
     /** For a row whose buyer is new, although somebody has their number, their address or their name. */
-    doubtOf: ({ order }: Sold) =>
+    doubtOf: ({ order }: BuyerSaleEntry) =>
       last?.key === order.key && ['same-number', 'same-address', 'namesake'].includes(last.fate ?? '')
         ? last.fate
         : undefined,
@@ -55,9 +55,9 @@ export function openBuyers(occasion: Occasion) {
      * for two names with different barcodes. Without a number, another telephone number shows another person.
      */
     async withoutStrangers(
-      orders: readonly Known[],
-      { order: { number, buyer }, tickets }: Sold,
-    ): Promise<Known[]> {
+      orders: readonly KnownOrder[],
+      { order: { number, buyer }, tickets }: BuyerSaleEntry,
+    ): Promise<KnownOrder[]> {
       if (!buyer || orders.length === 0) return [...orders]
       const known = await people()
       const isNamed = (old: OldTicket) =>
@@ -65,12 +65,12 @@ export function openBuyers(occasion: Occasion) {
           ({ code, areaId, slot }) =>
             (code && code === old.code) || (areaId === old.areaId && slot === old.slot),
         )
-      const hasOtherName = ({ buyer: username = '', buyerName, elsewhere }: Known) => {
+      const hasOtherName = ({ buyer: username = '', buyerName, elsewhere }: KnownOrder) => {
         const had = known.get(username)
         const haveCodes = tickets.some(ticket => ticket.code) && elsewhere.tickets.some(old => old.code)
         return had && !buyerName && !isSamePerson(had, buyer) && haveCodes
       }
-      const hasOtherPhone = ({ buyer: username = '', buyerPhone }: Known) => {
+      const hasOtherPhone = ({ buyer: username = '', buyerPhone }: KnownOrder) => {
         const [said, phone] = [phoneEnd(buyer.phone), phoneEnd(buyerPhone ?? known.get(username)?.phone)]
         return !buyer.email && !buyer.oldId && said && phone && said !== phone
       }
@@ -79,9 +79,9 @@ export function openBuyers(occasion: Occasion) {
     },
     /** Of the orders that have a row's seats, those whose buyer it names with a corrected name or address. */
     async correctedAmong(
-      orders: readonly Known[],
-      { order: { number, buyer, isWhole }, agency }: Sold,
-    ): Promise<Known[]> {
+      orders: readonly KnownOrder[],
+      { order: { number, buyer, isWhole }, agency }: BuyerSaleEntry,
+    ): Promise<KnownOrder[]> {
       if (number || !buyer || !isWhole) return []
       const known = await people()
       return orders.filter(({ isOpen, elsewhere, buyer: username = '' }) => {
@@ -92,7 +92,7 @@ export function openBuyers(occasion: Occasion) {
       })
     },
     /** Whether a row names an order's buyer, or neither has one. */
-    async isBuyerOf({ buyer: username, buyerName }: Known, { order: { buyer } }: Sold): Promise<boolean> {
+    async isBuyerOf({ buyer: username, buyerName }: KnownOrder, { order: { buyer } }: BuyerSaleEntry): Promise<boolean> {
       if (buyerName || !username || !buyer)
         return personKey(buyerName ?? username ?? '') === personKey(buyer?.name ?? '')
       const had = (await people()).get(username)
@@ -102,13 +102,13 @@ export function openBuyers(occasion: Occasion) {
       const had = (await people()).get(username)
       return had?.state === 'active' && !had.mergedInto
     },
-    buyerNameOf: async (order: Known) =>
+    buyerNameOf: async (order: KnownOrder) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /**
      * Gives an order that only files have made to the buyer whom this row names, or gives its buyer what was empty.
      * @returns whether either has changed
      */
-    async passOn(order: Known, entry: Sold, turn: Turn): Promise<boolean> {
+    async passOn(order: KnownOrder, entry: BuyerSaleEntry, turn: ImportBatch): Promise<boolean> {
       const { buyer } = entry.order
       if (!buyer || !order.isOpen) return false
       const had = order.buyer ? (await people()).get(order.buyer) : undefined

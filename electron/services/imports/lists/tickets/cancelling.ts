@@ -1,18 +1,18 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { countedBySum, pricesLeft, refundsOtherSum, refundsPrice } from '#shared/imports/refund-rows'
-import type { Turn } from '../shelf'
+import type { ImportBatch } from '../shelf'
 import type { createDrafts } from './drafts'
-import type { Match } from './matching'
-import type { Known, Orders } from './orders'
-import type { Verdict } from './seating'
+import type { TicketMatch } from './matching'
+import type { KnownOrder, ImportedOrders } from './orders'
+import type { SeatingVerdict } from './seating'
 
-type Sold = Entry<'tickets'>
-type Matches = readonly (Match | undefined)[]
+type CancellationEntry = ImportEntry<'tickets'>
+type Matches = readonly (TicketMatch | undefined)[]
 
 const dayMs = 86_400_000
 
 /** A row with a minus, with as many tickets as its sum pays for in these orders. Those that it has cancelled before count too. */
-export function withRefundCounted(entry: Sold, eventId: string, meant: readonly Known[]): Sold {
+export function withRefundCounted(entry: CancellationEntry, eventId: string, meant: readonly KnownOrder[]): CancellationEntry {
   if (!entry.isUncounted) return entry
   const sold = meant
     .flatMap(order => order.elsewhere.tickets)
@@ -23,9 +23,9 @@ export function withRefundCounted(entry: Sold, eventId: string, meant: readonly 
 }
 
 /** Decides a cancelled row. */
-export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders: Orders, now: () => number) {
+export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders: ImportedOrders, now: () => number) {
   /** Cancels the tickets of a row with a minus, as the reader does where their sale is in the same file. */
-  async function refund(entry: Sold, matches: Matches): Promise<Verdict> {
+  async function refund(entry: CancellationEntry, matches: Matches): Promise<SeatingVerdict> {
     const valid = matches.flatMap(match => (match && !match.old.isCancelled ? match : []))
     const [gone, { order, old: first } = {}] = [valid.map(({ old }) => old), valid[0]]
     if (!order?.isOpen || valid.length < matches.length || refundsPrice(entry, gone))
@@ -41,11 +41,11 @@ export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders
   }
 
   return async function cancelRow(
-    entry: Sold,
+    entry: CancellationEntry,
     event: { eventId: string; start: string },
     matches: Matches,
-    turn: Turn,
-  ): Promise<Verdict> {
+    turn: ImportBatch,
+  ): Promise<SeatingVerdict> {
     // A door must know a cancelled barcode, so that it can turn it away.
     const isAhead = Date.parse(event.start) > now() - dayMs
     const unknown = entry.tickets.filter(

@@ -1,44 +1,44 @@
-import type { Entry } from '#shared/imports/entries'
-import type { Fate } from '#shared/imports/fates'
-import type { Turn } from '../shelf'
+import type { ImportEntry } from '#shared/imports/entries'
+import type { ImportOutcome } from '#shared/imports/fates'
+import type { ImportBatch } from '../shelf'
 import { amend, isOfItsDay } from './amending'
 import { withRefundCounted } from './cancelling'
-import type { Desk } from './desk'
+import type { TicketImportContext } from './desk'
 import { draftTickets } from './draft-tickets'
 import { takenFromVenue } from './from-venue'
-import { isImported, type Match, saysOtherwise } from './matching'
+import { isImported, type TicketMatch, saysOtherwise } from './matching'
 import { movesOf } from './moves'
-import { familyOf, type Known } from './orders'
-import type { Rows } from './rows'
-import type { Verdict } from './seating'
+import { familyOf, type KnownOrder } from './orders'
+import type { OrderRowsSummary } from './rows'
+import type { SeatingVerdict } from './seating'
 import { fateWithoutChange } from './unchanged'
 import { withPrices } from './venue-prices'
 
-type Sold = Entry<'tickets'>
+type SaleToDecide = ImportEntry<'tickets'>
 
 /** What the trial shows beside a row. */
-interface Shown {
+interface SalePreview {
   /** What the venue had of it. */
-  here?: Sold | undefined
+  here?: SaleToDecide | undefined
   /** The prices that the venue has given its tickets, if they are others. */
   prices?: number[]
 }
 
-const hasRowsInOtherState = ({ order, state }: Sold, { part }: Turn) =>
-  (part as Sold[]).some(
+const hasRowsInOtherState = ({ order, state }: SaleToDecide, { part }: ImportBatch) =>
+  (part as SaleToDecide[]).some(
     other => other.order.key === order.key && other.state !== state && other.state !== 'cancelled',
   )
 
 /** Finds out what a row comes to, and changes its order's draft accordingly. */
-export async function decide(desk: Desk, rows: Rows, given: Sold, turn: Turn): Promise<Verdict & Shown> {
-  const shown: Shown = {}
+export async function decide(desk: TicketImportContext, rows: OrderRowsSummary, given: SaleToDecide, turn: ImportBatch): Promise<SeatingVerdict & SalePreview> {
+  const shown: SalePreview = {}
   const verdict = await verdictOn(desk, rows, given, turn, shown)
   return { ...verdict, ...shown }
 }
 
-async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown: Shown): Promise<Verdict> {
+async function verdictOn(desk: TicketImportContext, rows: OrderRowsSummary, given: SaleToDecide, turn: ImportBatch, shown: SalePreview): Promise<SeatingVerdict> {
   const { replica, clock, places, buyers, drafts, matched, unmatched, repaid, meantByRefused, entryOf } = desk
-  const refusal = (reason: 'called-off' | 'currency' | 'no-places'): Verdict => ({
+  const refusal = (reason: 'called-off' | 'currency' | 'no-places'): SeatingVerdict => ({
     fate: 'refused',
     refused: { reason, ticket: 0, other: '' },
   })
@@ -52,7 +52,7 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
     for (const old of meantByRefused.get(JSON.stringify(given)) ?? []) matched.delete(old)
   const counted = withRefundCounted(given, eventId, meant)
   const matches = await desk.matchRow(counted, eventId, meant, turn)
-  const entry = withPrices(replica.state, counted, matches, turn.part as Sold[])
+  const entry = withPrices(replica.state, counted, matches, turn.part as SaleToDecide[])
   if (entry.tickets.some((ticket, n) => ticket.priceMinor !== counted.tickets[n]?.priceMinor))
     shown.prices = entry.tickets.map(ticket => ticket.priceMinor)
   const known = matches.filter(match => match !== undefined)
@@ -84,7 +84,7 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
   const wasAmended = known.some(({ old }) => drafts.asBefore(old) !== old)
   if (settled) return { fate: settled === 'same' && wasAmended ? 'changed' : settled }
   // The file may have moved a ticket that the venue has changed since. A further one would double it.
-  const isChangedHere = (match: Match) =>
+  const isChangedHere = (match: TicketMatch) =>
     !match.order.isOpen &&
     (match.old.eventId === eventId || (known.length === 0 && desk.isLeftByFile(match, entry, turn)))
   if (entry.order.isWhole && unmatched(meant).some(isChangedHere)) return { fate: 'kept' }
@@ -130,7 +130,7 @@ async function verdictOn(desk: Desk, rows: Rows, given: Sold, turn: Turn, shown:
     : (ofVenue ?? { fate: (entry.agency ? undefined : buyers.doubtOf(entry)) ?? 'new' })
 }
 
-async function performanceOf({ replica, events }: Desk, { performance }: Sold, turn: Turn) {
+async function performanceOf({ replica, events }: TicketImportContext, { performance }: SaleToDecide, turn: ImportBatch) {
   if (typeof performance === 'string') return replica.state.inventories.get(performance)?.event?.value
   const taken = await (await events()).take(performance, turn)
   await turn.writeFirst(taken)
@@ -139,10 +139,10 @@ async function performanceOf({ replica, events }: Desk, { performance }: Sold, t
 
 /** The orders that a row speaks of: by its number, its buyer or its barcodes, or else by its seats. */
 async function ordersMeant(
-  { orders, places, buyers, clock, timeZone }: Desk,
-  entry: Sold,
+  { orders, places, buyers, clock, timeZone }: TicketImportContext,
+  entry: SaleToDecide,
   eventId: string,
-): Promise<Known[]> {
+): Promise<KnownOrder[]> {
   const named = await buyers.withoutStrangers((await familyOf(orders, entry, eventId)).meant, entry)
   const seated = entry.tickets.flatMap(({ areaId, slot }) => {
     const holder = areaId && slot !== undefined && places.holderOf({ eventId, areaId, slot }, undefined)
@@ -158,12 +158,12 @@ async function ordersMeant(
 
 /** Whether a row that is new to the venue has to do with a booking or a code that the venue has. */
 async function doubtOfNew(
-  desk: Desk,
-  rows: Rows,
-  entry: Sold,
+  desk: TicketImportContext,
+  rows: OrderRowsSummary,
+  entry: SaleToDecide,
   eventId: string,
-  turn: Turn,
-): Promise<{ fate: Fate; here?: Sold } | undefined> {
+  turn: ImportBatch,
+): Promise<{ fate: ImportOutcome; here?: SaleToDecide } | undefined> {
   const { orders, places, drafts, onOtherDates, ofSameBuyer, entryOf } = desk
   const { family } = await familyOf(orders, entry, '')
   const [other] =

@@ -4,16 +4,16 @@ import { termsOf } from '../../venue/terms'
 import { codesInUse } from '../codes-in-use'
 import { eventShelf } from '../events'
 import { once } from '../once'
-import type { Occasion } from '../shelf'
+import type { ListImportContext } from '../shelf'
 import { asEntry } from './as-entry'
 import { openLists, openPackages } from './beside'
 import { openBuyers } from './buyers'
 import { createCancelling } from './cancelling'
 import { createDrafts } from './drafts'
 import { enteredTickets } from './entered'
-import type { Match } from './matching'
+import type { TicketMatch } from './matching'
 import { createMeant } from './meant'
-import { type Known, openOrders } from './orders'
+import { type KnownOrder, openOrders } from './orders'
 import { createOwnExport } from './own-export'
 import { openPlaces } from './places'
 import { createRowMatcher } from './row-matcher'
@@ -22,9 +22,9 @@ import { createTwinFinder } from './twins'
 import { zerosOf } from './zeros'
 
 /** What the steps of one import of tickets share: the venue's records, the drafts, and what earlier rows have meant. */
-export type Desk = Awaited<ReturnType<typeof openDesk>>
+export type TicketImportContext = Awaited<ReturnType<typeof openDesk>>
 
-export async function openDesk(occasion: Occasion) {
+export async function openDesk(occasion: ListImportContext) {
   const { parts } = occasion
   const { connection, replica, clock } = parts
   await caughtUp(parts)
@@ -38,7 +38,7 @@ export async function openDesk(occasion: Occasion) {
   const withZeros = zerosOf(orders.records)
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf: buyers.buyerOf, entered })
   /** The orders that this file has made paid or unpaid. That changes all their rows. */
-  const repaid = new WeakSet<Known>()
+  const repaid = new WeakSet<KnownOrder>()
   return {
     ...meant,
     replica,
@@ -63,9 +63,9 @@ export async function openDesk(occasion: Occasion) {
     /** What each refused row has meant, by the row's text. */
     meantByRefused: new Map<string, OldTicket[]>(),
     /** The file has these orders, even if their tickets are not found in it. */
-    withRefused: new WeakSet<Known>(),
+    withRefused: new WeakSet<KnownOrder>(),
     /** These tickets of the venue, as a row that the trial can show. */
-    entryOf: async (first: Match, ...more: Match[]) =>
+    entryOf: async (first: TicketMatch, ...more: TicketMatch[]) =>
       asEntry(
         [first, ...more],
         first.order.isOpen

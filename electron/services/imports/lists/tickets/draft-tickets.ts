@@ -1,31 +1,31 @@
 import type { Event } from '#shared/events/event'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Turn } from '../shelf'
-import type { Desk } from './desk'
-import { codesAfter, type Match } from './matching'
+import type { ImportBatch } from '../shelf'
+import type { TicketImportContext } from './desk'
+import { codesAfter, type TicketMatch } from './matching'
 import type { movesOf } from './moves'
-import type { Rows } from './rows'
-import type { Verdict } from './seating'
+import type { OrderRowsSummary } from './rows'
+import type { SeatingVerdict } from './seating'
 
 /** A row whose tickets all have places. Each list has one item for each ticket, except `parted`. */
-interface Seated {
-  entry: Entry<'tickets'>
+interface SeatedSaleEntry {
+  entry: ImportEntry<'tickets'>
   event: Event
-  matches: (Match | undefined)[]
+  matches: (TicketMatch | undefined)[]
   differs: boolean[]
-  seated: Exclude<Awaited<ReturnType<Desk['seat']>>, Verdict>
+  seated: Exclude<Awaited<ReturnType<TicketImportContext['seat']>>, SeatingVerdict>
   /** The tickets that go to an order of their own, because only they are paid, or unpaid. */
-  parted: Match[]
+  parted: TicketMatch[]
   displacedBy: ReturnType<typeof movesOf>['displacedBy']
 }
 
 /** Puts a row's new and changed tickets into the drafts of their orders. */
 export async function draftTickets(
-  { drafts, packages, repaid }: Desk,
-  rows: Rows,
-  { entry, event, matches, differs, seated, parted, displacedBy }: Seated,
-  turn: Turn,
+  { drafts, packages, repaid }: TicketImportContext,
+  rows: OrderRowsSummary,
+  { entry, event, matches, differs, seated, parted, displacedBy }: SeatedSaleEntry,
+  turn: ImportBatch,
 ): Promise<void> {
   const { eventId } = event
   const isPaid = entry.state === 'paid'

@@ -1,4 +1,4 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -6,19 +6,19 @@ import { instantOf } from '../../../../platform/clock'
 import { orderKey } from '../../../orders'
 import { termsOf } from '../../venue/terms'
 import { once } from '../once'
-import { changed, made, newHeld, type Occasion, type Turn } from '../shelf'
+import { changed, made, newHeld, type ListImportContext, type ImportBatch } from '../shelf'
 import { isOfItsDay, soldAt } from './amending'
 import { enteredTickets, oldScans, ticketAt } from './entered'
 import { withChangeNoted } from './history'
 import { earlyEntries } from './let-in-early'
-import { fateOfGone, losesDeposit, type Match, passCodesOn, wasRefunded } from './matching'
+import { fateOfGone, losesDeposit, type TicketMatch, passCodesOn, wasRefunded } from './matching'
 import { noteOf, orderOf, withStepsOf } from './order'
-import { familyOf, type HeldOrder, type Known, type Orders, orderWrite } from './orders'
-import type { Places } from './places'
-import type { Verdict } from './seating'
+import { familyOf, type HeldOrder, type KnownOrder, type ImportedOrders, orderWrite } from './orders'
+import type { ImportPlaces } from './places'
+import type { SeatingVerdict } from './seating'
 
-type Sold = Entry<'tickets'>
-type Performance = { eventId: string; start: string }
+type DraftSaleEntry = ImportEntry<'tickets'>
+type PerformanceRef = { eventId: string; start: string }
 
 /** One transaction compares the claims of so many tickets. A larger order becomes several. */
 const ticketsInOrder = 40
@@ -32,35 +32,35 @@ function withPlacesRemembered(had: HeldOrder['value'], next: HeldOrder['value'])
     : next
 }
 
-interface Beside {
-  orders: Orders
-  places: Places
+interface DraftDependencies {
+  orders: ImportedOrders
+  places: ImportPlaces
   /** The tickets that a row has meant. */
   matched: WeakSet<OldTicket>
-  buyerOf(entry: Sold, turn: Turn): Promise<string | undefined>
+  buyerOf(entry: DraftSaleEntry, turn: ImportBatch): Promise<string | undefined>
   entered(): ReturnType<typeof enteredTickets>
 }
 
 /** The orders that the rows of one order of a file change, until the last of those rows writes them. */
 export function createDrafts(
-  { parts, importId }: Occasion,
-  { orders, places, matched, buyerOf, entered }: Beside,
+  { parts, importId }: ListImportContext,
+  { orders, places, matched, buyerOf, entered }: DraftDependencies,
 ) {
   const { replica, clock } = parts
   const moveEarlyEntries = earlyEntries(parts)
   const withScans = once(() => enteredTickets(parts.connection, { isAnyScan: true }))
-  const drafts = new Set<Known>()
+  const drafts = new Set<KnownOrder>()
   const unamended = new WeakMap<OldTicket, OldTicket>()
   const began = instantOf(clock)
   const { timeZone } = termsOf(replica.state, {})
 
   /** The order that a new ticket joins. */
-  async function orderFor(entry: Sold, { eventId, start }: Performance, turn: Turn): Promise<Known> {
+  async function orderFor(entry: DraftSaleEntry, { eventId, start }: PerformanceRef, turn: ImportBatch): Promise<KnownOrder> {
     const { order, agency, currency } = entry
     const username = await buyerOf(entry, turn)
     const isPaid = entry.state !== 'unpaid'
     const { family, nextId } = await familyOf(orders, entry, eventId)
-    const fits = (order: Known) =>
+    const fits = (order: KnownOrder) =>
       order.isOpen &&
       order.isPaid === isPaid &&
       order.currency === currency &&
@@ -93,7 +93,7 @@ export function createDrafts(
     )
   }
 
-  function replace(order: Known, old: OldTicket | undefined, ticket: OldTicket): void {
+  function replace(order: KnownOrder, old: OldTicket | undefined, ticket: OldTicket): void {
     const { tickets } = order.elsewhere
     tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
     const isKept = (place: OldTicket) => tickets.some(ticket => !ticket.isCancelled && isSamePlace(ticket, place))
@@ -104,7 +104,7 @@ export function createDrafts(
   }
 
   /** A door knows a ticket by its place, so a file must neither move nor cancel one that it has let in. */
-  async function hasComeIn(matches: readonly Match[]): Promise<boolean> {
+  async function hasComeIn(matches: readonly TicketMatch[]): Promise<boolean> {
     const all = matches.length > 0 ? await entered() : undefined
     return matches.some(
       ({ order, old }) => old.wasScanned || all?.get(order.orderId)?.includes(ticketAt(old)),
@@ -113,10 +113,10 @@ export function createDrafts(
 
   /** @param isLeftOut no row cancels them: the rows of their order lack them */
   async function cancel(
-    matches: readonly (Match | undefined)[],
-    entry: Sold,
+    matches: readonly (TicketMatch | undefined)[],
+    entry: DraftSaleEntry,
     isLeftOut = false,
-  ): Promise<Verdict> {
+  ): Promise<SeatingVerdict> {
     const known = matches.filter(match => match !== undefined)
     const had = known.filter(match => !match.old.isCancelled && !wasRefunded(match))
     if (had.some(({ order }) => !order.isOpen)) return { fate: 'kept' }
@@ -144,7 +144,7 @@ export function createDrafts(
   }
 
   /** Gives a reservation the deposit that the file says. Without a number, it is that of `buyer`. @returns whether it had another */
-  async function setDeposit(entry: Sold, buyer: string | undefined): Promise<boolean> {
+  async function setDeposit(entry: DraftSaleEntry, buyer: string | undefined): Promise<boolean> {
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order
     const order = (await familyOf(orders, entry, '')).family.find(
@@ -156,7 +156,7 @@ export function createDrafts(
     return true
   }
 
-  async function write(draft: Known) {
+  async function write(draft: KnownOrder) {
     const { held: had, isOpen: _, buyerName: __, buyerPhone: ___, ...said } = draft
     const order = orderOf(
       replica.state,
@@ -198,7 +198,7 @@ export function createDrafts(
     cancel,
     setDeposit,
     /** Changes a ticket beside those that a row means. A later row may still mean it. */
-    amendTicket(order: Known, ticket: OldTicket, fields: Partial<OldTicket>): void {
+    amendTicket(order: KnownOrder, ticket: OldTicket, fields: Partial<OldTicket>): void {
       const next = { ...ticket, ...fields }
       replace(order, ticket, next)
       if (!matched.has(ticket)) matched.delete(next)
@@ -207,11 +207,11 @@ export function createDrafts(
     /** A ticket as it was before such changes. */
     asBefore: (ticket: OldTicket): OldTicket => unamended.get(ticket) ?? ticket,
     /** Takes a ticket out of its order, for another that gets it. */
-    remove({ order, old }: Match): void {
+    remove({ order, old }: TicketMatch): void {
       order.elsewhere.tickets.splice(order.elsewhere.tickets.indexOf(old), 1)
       drafts.add(order)
     },
-    touch: (order: Known): void => void drafts.add(order),
+    touch: (order: KnownOrder): void => void drafts.add(order),
     /** @returns the write of each order that has changed since the last call */
     finish() {
       const writes = [...drafts].map(draft => () => write(draft))

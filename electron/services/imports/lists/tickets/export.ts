@@ -1,4 +1,4 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { depositedMinor } from '#shared/orders/deposits'
 import { oldPapersOf } from '#shared/orders/elsewhere'
 import type { TicketLine } from '#shared/orders/order'
@@ -7,19 +7,19 @@ import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { sharesOf } from '#shared/seasons/shares'
 import { keyspace } from '../../../../data/keyspace'
 import { allOrders } from '../../../orders'
-import { type Parts, readAll } from '../shelf'
+import { type ListImportDependencies, readAll } from '../shelf'
 import { enteredTickets, ticketAt } from './entered'
 
 /**
  * Every ticket that is sold or reserved. Only an old barcode can be written: the venue's own are signed when they are
  * printed.
  */
-export async function allTickets({ connection }: Parts): Promise<Entry<'tickets'>[]> {
+export async function allTickets({ connection }: ListImportDependencies): Promise<ImportEntry<'tickets'>[]> {
   const users = new Map(
     (await readAll(connection, keyspace.user)).map(({ value }) => [value.username, value]),
   )
   const entered = await enteredTickets(connection)
-  const entries: Entry<'tickets'>[] = []
+  const entries: ImportEntry<'tickets'>[] = []
   for await (const { order } of allOrders(connection)) {
     if (stateOf(order).keepsPlacesAs === 'none') continue
     const { number, currency, elsewhere } = order

@@ -1,13 +1,13 @@
-import type { Entry } from '#shared/imports/entries'
-import { type Fate, writtenOf } from '#shared/imports/fates'
-import type { Turn } from '../shelf'
+import type { ImportEntry } from '#shared/imports/entries'
+import { type ImportOutcome, writtenOf } from '#shared/imports/fates'
+import type { ImportBatch } from '../shelf'
 import type { openLists } from './beside'
 
 /** Notes each row of an agency in its list. A final list is news even if its tickets are not, so one of its rows gets the fate `final`. */
 export function listNoter(lists: () => ReturnType<typeof openLists>) {
   /** A list has become final, and no row counts as written yet. */
   let isUntold = false
-  return async (entry: Entry<'tickets'>, fate: Fate, turn: Turn): Promise<Fate> => {
+  return async (entry: ImportEntry<'tickets'>, fate: ImportOutcome, turn: ImportBatch): Promise<ImportOutcome> => {
     if (!entry.agency || typeof entry.performance !== 'string') return fate
     const list = (await lists()).take(entry.performance, entry.agency, {
       row: JSON.stringify(entry),

@@ -1,17 +1,17 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Match } from './matching'
-import type { Places } from './places'
-import type { Verdict } from './seating'
+import type { TicketMatch } from './matching'
+import type { ImportPlaces } from './places'
+import type { SeatingVerdict } from './seating'
 
 /** The tickets of a row that newly take a seat which the venue holds, or one beyond their agency's quota. */
 export function takenFromVenue(
-  places: Places,
-  entry: Entry<'tickets'>,
-  matches: readonly (Match | undefined)[],
+  places: ImportPlaces,
+  entry: ImportEntry<'tickets'>,
+  matches: readonly (TicketMatch | undefined)[],
   seated: readonly Place[],
-): Verdict | undefined {
+): SeatingVerdict | undefined {
   const { name } = entry.agency ?? {}
   const taken = seated.filter((place, n) => {
     const { old } = matches[n] ?? {}

@@ -1,8 +1,8 @@
-import type { Entry } from '#shared/imports/entries'
-import type { Fate } from '#shared/imports/fates'
+import type { ImportEntry } from '#shared/imports/entries'
+import type { ImportOutcome } from '#shared/imports/fates'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../../../data/keyspace'
-import type { Occasion, Records, Shelf, Stored } from '../shelf'
+import type { ListImportContext, ImportedRecords, ListImporter, ImportableRecord } from '../shelf'
 import { decide } from './decide'
 import { openDesk } from './desk'
 import { keepsEntries } from './entered'
@@ -13,9 +13,9 @@ import { type HeldOrder, nameOf, orderWrite, rowsOf } from './orders'
 import { withPlacesAgain } from './regained'
 import { cancelRest, noRows } from './rows'
 
-type Sold = Entry<'tickets'>
+type SaleToImport = ImportEntry<'tickets'>
 
-const showsHere: readonly Fate[] = [
+const showsHere: readonly ImportOutcome[] = [
   'changed',
   'joins',
   'may-have-moved',
@@ -28,7 +28,7 @@ const showsHere: readonly Fate[] = [
 ]
 
 /** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
-export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order & Stored>> {
+export async function ticketShelf(occasion: ListImportContext): Promise<ListImporter<SaleToImport, Order & ImportableRecord>> {
   const { parts } = occasion
   const desk = await openDesk(occasion)
   const { orders, places, drafts, lists } = desk
@@ -51,7 +51,7 @@ export async function ticketShelf(occasion: Occasion): Promise<Shelf<Sold, Order
       ...(buyer ? [keyspace.user.key(buyer)] : []),
       ...lines.map(line => keyspace.event.key(line.eventId)),
     ],
-    others: [lists, desk.packages, desk.buyers.customers, desk.events] as (() => Promise<Records>)[],
+    others: [lists, desk.packages, desk.buyers.customers, desk.events] as (() => Promise<ImportedRecords>)[],
 
     async take(said, turn) {
       const entry = desk.withZeros(said)

@@ -19,7 +19,7 @@ import { keyspace } from '../../../../data/keyspace'
 import { dayAt } from '../../../../terminal/venue-day'
 import { strayCodeId } from '../../../orders'
 import { once } from '../once'
-import type { Parts } from '../shelf'
+import type { ListImportDependencies } from '../shelf'
 
 const { entry } = keyspace
 const dayMs = 86_400_000
@@ -36,7 +36,7 @@ function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<s
 }
 
 /** A door may have let a barcode in anyway before a list brought it as paid. The returned function moves that entry to the order's ticket. */
-export function earlyEntries({ connection, replica, clock }: Parts) {
+export function earlyEntries({ connection, replica, clock }: ListImportDependencies) {
   const isNear = (start: string) => Math.abs(Date.parse(start) - clock.now()) <= 2 * dayMs
   /** By day and code. A door for all performances records them under any one. */
   const strays = once(async () => {

@@ -1,16 +1,16 @@
-import type { Entry } from '#shared/imports/entries'
-import type { Fate } from '#shared/imports/fates'
+import type { ImportEntry } from '#shared/imports/entries'
+import type { ImportOutcome } from '#shared/imports/fates'
 import { isOfParty } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import { ticketsMinor } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
-import type { Known } from './orders'
+import type { KnownOrder } from './orders'
 
-type Ticket = Entry<'tickets'>['tickets'][number]
+type TicketToMatch = ImportEntry<'tickets'>['tickets'][number]
 
-export interface Match {
-  order: Known
+export interface TicketMatch {
+  order: KnownOrder
   old: OldTicket
 }
 
@@ -24,9 +24,9 @@ export interface Match {
  * @param number the order's in the file. The venue's own export has the one that it has here
  */
 export function matchOf(
-  orders: readonly Known[],
+  orders: readonly KnownOrder[],
   eventId: string,
-  { code, areaId, slot, priceMinor, partyCode = code }: Ticket,
+  { code, areaId, slot, priceMinor, partyCode = code }: TicketToMatch,
   {
     isCancelled,
     reversal,
@@ -44,7 +44,7 @@ export function matchOf(
     isWhole: boolean
     isMatched(old: OldTicket): boolean
   },
-): Match | undefined {
+): TicketMatch | undefined {
   const mayHaveMoved = isWhole && !isCancelled
   const left = orders.flatMap(order =>
     order.elsewhere.tickets.flatMap(old => (isMatched(old) ? [] : { order, old })),
@@ -53,7 +53,7 @@ export function matchOf(
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
   // A cancelled row means a ticket that is cancelled already, if a row did that; then one at its price; then one that the
   // venue has refunded; then one without a barcode. A valid row means a refunded one last.
-  const rankOf = ({ order, old }: Match) =>
+  const rankOf = ({ order, old }: TicketMatch) =>
     (isWhole && !reversal && old.cancelled?.wasLeftOut
       ? 16
       : 8 * Number(Boolean(old.isCancelled) !== isCancelled)) +
@@ -68,8 +68,8 @@ export function matchOf(
   /** A party's one barcode does not say which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
   /** The venue's export has no barcode for a ticket that was printed again. */
-  const isExportedBare = (match: Match) => match.order.number === number && isReprinted(match)
-  const hasPassedItOn = (match: Match) =>
+  const isExportedBare = (match: TicketMatch) => match.order.number === number && isReprinted(match)
+  const hasPassedItOn = (match: TicketMatch) =>
     match.old.isCodeShared &&
     (isExportedBare(match) || (slot === undefined ? wasRefunded(match) : !isStillThere(match)))
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
@@ -88,7 +88,7 @@ export function matchOf(
     slot === undefined
       ? (areaId ?? old.areaId) === old.areaId && !hasOtherCode(old)
       : old.areaId === areaId && old.slot === slot && !(isCancelled && hasOtherCode(old))
-  const hasMoved = ({ old }: Match) =>
+  const hasMoved = ({ old }: TicketMatch) =>
     mayHaveMoved && code && old.code === code && !old.season && !old.isCancelled && old.eventId !== eventId
   const isOfItsParty = (old: OldTicket) =>
     !isCancelled && !old.isCancelled && partyCode && old.partyCode === partyCode
@@ -108,10 +108,10 @@ export function matchOf(
 
 /** Where a row's barcode has moved from another performance, its tickets without a barcode have moved along. */
 export function withCompanions(
-  matches: readonly (Match | undefined)[],
+  matches: readonly (TicketMatch | undefined)[],
   eventId: string,
   isMatched: (old: OldTicket) => boolean,
-): (Match | undefined)[] {
+): (TicketMatch | undefined)[] {
   const moved = matches.find(match => match && match.old.eventId !== eventId)
   if (!moved) return [...matches]
   const { order } = moved
@@ -126,11 +126,11 @@ export function withCompanions(
  * @param listed the tickets that the order's rows have for this performance
  */
 export function leftBehind(
-  orders: readonly Known[],
+  orders: readonly KnownOrder[],
   eventId: string,
-  listed: readonly Ticket[],
+  listed: readonly TicketToMatch[],
   isMatched: (old: OldTicket) => boolean,
-): Match[] {
+): TicketMatch[] {
   const isLeft = (old: OldTicket) =>
     old.eventId === eventId &&
     !old.code &&
@@ -141,20 +141,20 @@ export function leftBehind(
 }
 
 /** Any other order is the venue's own, and its rows come from the venue's export. */
-export const isImported = ({ isOpen, held }: Known) => isOpen || held !== undefined
+export const isImported = ({ isOpen, held }: KnownOrder) => isOpen || held !== undefined
 
 /** Whether the venue has left a ticket on its place. */
-export const isStillThere = ({ order: { held, isOpen }, old }: Match): boolean =>
+export const isStillThere = ({ order: { held, isOpen }, old }: TicketMatch): boolean =>
   isOpen ||
   !held ||
   old.isSplitOff === true ||
   (stateOf(held.value).keepsPlacesAs !== 'none' && keptLines(held.value).some(line => isSamePlace(line, old)))
 
-const isReprinted = ({ order, old }: Match) =>
+const isReprinted = ({ order, old }: TicketMatch) =>
   order.held?.value.lines.some(line => isSamePlace(line, old) && (line.issue ?? 1) > 1)
 
 /** A ticket that was exchanged here has gone only once its order has none left. */
-export function wasRefunded(match: Match): boolean {
+export function wasRefunded(match: TicketMatch): boolean {
   const order = match.order.held?.value
   if (!order || isStillThere(match)) return false
   return (
@@ -164,14 +164,14 @@ export function wasRefunded(match: Match): boolean {
 }
 
 /** Whether an order's deposit is more than its tickets cost without these. */
-export const losesDeposit = (matches: readonly Match[]): boolean =>
+export const losesDeposit = (matches: readonly TicketMatch[]): boolean =>
   matches.some(({ order: { isPaid, depositMinor = 0, elsewhere } }) => {
     const left = elsewhere.tickets.filter(ticket => !ticket.isCancelled && matches.every(({ old }) => old !== ticket))
     return !isPaid && depositMinor > ticketsMinor(left)
   })
 
 /** Whether the venue has given its own money back for a ticket. */
-export function wasPaidBackHere(match: Match): boolean {
+export function wasPaidBackHere(match: TicketMatch): boolean {
   const { refunds = [] } = match.order.held?.value ?? {}
   const own = refunds.filter(({ lines }) => lines.some(line => isSamePlace(line, match.old)))
   // No refund names a ticket that was exchanged first.
@@ -185,13 +185,13 @@ export function wasPaidBackHere(match: Match): boolean {
 }
 
 /** What a cancelled row comes to whose tickets the venue no longer has. */
-export function fateOfGone(all: readonly Match[]): Fate {
+export function fateOfGone(all: readonly TicketMatch[]): ImportOutcome {
   const matches = all.filter(match => !match.old.isCancelled)
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
-  const isDue = (match: Match) =>
+  const isDue = (match: TicketMatch) =>
     wasRefunded(match) && match.order.held?.value.refunds.some(refund => refund.status === 'due')
   if (matches.some(isDue)) return 'still-due'
-  const isRefundedInPart = ({ order: { held }, old }: Match) =>
+  const isRefundedInPart = ({ order: { held }, old }: TicketMatch) =>
     held?.value.refunds.some(
       ({ method, lines, amountMinor }) =>
         method === 'agency' &&
@@ -224,7 +224,7 @@ const formerCodesAtMost = 5
 /** A ticket's barcodes once a file has said these. A door must know a replaced one, so that it can say so. */
 export function codesAfter(
   old: OldTicket | undefined,
-  said: Pick<Ticket, 'code' | 'partyCode'>,
+  said: Pick<TicketToMatch, 'code' | 'partyCode'>,
 ): Pick<OldTicket, 'code' | 'partyCode' | 'formerCodes'> {
   const { code, partyCode } = (said.code ?? said.partyCode) ? said : (old ?? {})
   const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(candidate => candidate !== (code ?? partyCode))
@@ -236,14 +236,14 @@ const isOtherName = (said: string | undefined, had: string | undefined) =>
   said !== undefined && had !== undefined && said !== had && !said.startsWith(`${had} (`)
 
 /** Whether a file names another seat or another area for a ticket. */
-export const movesAway = (ticket: Ticket | undefined, old: OldTicket): boolean =>
+export const movesAway = (ticket: TicketToMatch | undefined, old: OldTicket): boolean =>
   (ticket?.areaId ?? old.areaId) !== old.areaId || (ticket?.slot ?? old.slot) !== old.slot
 
 /**
  * Whether a file's ticket is not what the venue has: it is new, valid again, elsewhere, scanned, or has another price or
  * barcode.
  */
-export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | undefined): boolean {
+export function saysOtherwise(ticket: TicketToMatch, eventId: string, match: TicketMatch | undefined): boolean {
   if (!match) return true
   const { order, old } = match
   const { code, partyCode, priceMinor, priceName, wasScanned } = ticket
@@ -267,5 +267,5 @@ export function saysOtherwise(ticket: Ticket, eventId: string, match: Match | un
 }
 
 /** Whether a later list should still have a ticket: it is valid, also on another place, or its agency still owes it. */
-export const isStillCounted = (match: Match): boolean =>
+export const isStillCounted = (match: TicketMatch): boolean =>
   !wasRefunded(match) || (match.order.elsewhere.agency !== undefined && wasPaidBackHere(match))

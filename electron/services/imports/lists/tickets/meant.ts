@@ -1,21 +1,21 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { Parts, Turn } from '../shelf'
-import { isImported, isStillThere, type Match } from './matching'
-import type { Known } from './orders'
+import type { ListImportDependencies, ImportBatch } from '../shelf'
+import { isImported, isStillThere, type TicketMatch } from './matching'
+import type { KnownOrder } from './orders'
 
 /** Which of the venue's tickets a file has meant so far, and which it lacks. */
-export function createMeant({ replica, clock }: Parts) {
+export function createMeant({ replica, clock }: ListImportDependencies) {
   const matched = new WeakSet<OldTicket>()
 
   /** The valid tickets of these orders that no row has meant so far. */
-  const unmatched = (those: Iterable<Known>): Match[] =>
+  const unmatched = (those: Iterable<KnownOrder>): TicketMatch[] =>
     [...those].flatMap(order =>
       order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
     )
 
   /** Two lists may use one number for two people. These are the orders of the buyers whom this file means. */
-  function ofSameBuyer(family: readonly Known[]): Known[] {
+  function ofSameBuyer(family: readonly KnownOrder[]): KnownOrder[] {
     const meant = family.filter(order => order.elsewhere.tickets.some(old => matched.has(old)))
     return family.filter(({ buyer }) => meant.some(order => order.buyer === buyer))
   }
@@ -24,17 +24,17 @@ export function createMeant({ replica, clock }: Parts) {
     Date.parse(replica.state.inventories.get(eventId)?.event?.value.start ?? '') > clock.now()
 
   /** Those for coming performances that the file has no row for. */
-  const onOtherDates = (those: readonly Known[], { eventIds }: Turn) =>
+  const onOtherDates = (those: readonly KnownOrder[], { eventIds }: ImportBatch) =>
     unmatched(those.filter(order => order.isOpen)).filter(
       ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
     )
 
   /** Whether a ticket is still valid for a coming performance, for which the file's order has no row any more. */
-  const isLeftByFile = (match: Match, { order }: Entry<'tickets'>, { part }: Turn) =>
+  const isLeftByFile = (match: TicketMatch, { order }: ImportEntry<'tickets'>, { part }: ImportBatch) =>
     isImported(match.order) &&
     isStillThere(match) &&
     isAhead(match.old.eventId) &&
-    !(part as Entry<'tickets'>[]).some(
+    !(part as ImportEntry<'tickets'>[]).some(
       other => other.order.key === order.key && other.performance === match.old.eventId,
     )
 

@@ -1,8 +1,8 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type Match, movesAway } from './matching'
+import { type TicketMatch, movesAway } from './matching'
 
 /**
  * What a row moves within its order.
@@ -10,9 +10,9 @@ import { type Match, movesAway } from './matching'
  * @param matched the tickets that a row has meant so far
  */
 export function movesOf(
-  { order: { isWhole }, tickets }: Entry<'tickets'>,
+  { order: { isWhole }, tickets }: ImportEntry<'tickets'>,
   eventId: string,
-  matches: readonly (Match | undefined)[],
+  matches: readonly (TicketMatch | undefined)[],
   matched: WeakSet<OldTicket>,
 ) {
   /** The ticket that gives its seat to the row's ticket `n`, and gets that one's until its own row or the end of its order. */
@@ -32,7 +32,7 @@ export function movesOf(
           match && !match.old.isCancelled && isSamePlace(match.old, place) && movesAway(tickets[at], match.old),
       ),
     /** The valid tickets that would get another place. */
-    moving: matches.flatMap((match, n): Match[] => {
+    moving: matches.flatMap((match, n): TicketMatch[] => {
       const { areaId = '', slot = -1 } = tickets[n] ?? {}
       if (!match || match.old.isCancelled || (match.old.eventId === eventId && !movesAway(tickets[n], match.old)))
         return []

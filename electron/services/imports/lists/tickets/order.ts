@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { languageFor } from '#shared/base/venue-languages'
 import { seatOf } from '#shared/halls/place-label'
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { catalogues } from '#shared/languages/all'
 import { asListed, isElsewhere, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
@@ -16,7 +16,7 @@ import { termsOf } from '../../venue/terms'
 import { priceTypeOf } from '../price-types'
 
 /** What files say of an order. All else follows from this and from the venue. */
-export interface Said extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
+export interface ImportedOrderDetails extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
   elsewhere: NonNullable<Order['elsewhere']>
   isPaid: boolean
   /** What the earlier system took for a reservation. */
@@ -40,7 +40,7 @@ export function saidOf({
   status,
   payments,
   startedAt,
-}: Order): Said {
+}: Order): ImportedOrderDetails {
   const tickets = [...(elsewhere?.tickets ?? [])]
   return {
     orderId,
@@ -63,7 +63,7 @@ export const noteAtMost = 500
 /** The counter finds an order by its note, so that has the old number. */
 export function noteOf(
   state: ReplicaState,
-  { order: { number, notes, paidMinor }, agency, currency }: Entry<'tickets'>,
+  { order: { number, notes, paidMinor }, agency, currency }: ImportEntry<'tickets'>,
 ) {
   const words = wordsOf(state)
   const origin = number && (agency ? words.agencyOrder(agency.name, number) : words.oldOrder(number))
@@ -86,7 +86,7 @@ function keptUntil(lines: readonly TicketLine[], nowMs: number): string {
 /** The order as the venue keeps it. It bears no fee, and the tax that its prices include today. */
 export function orderOf(
   state: ReplicaState,
-  { isPaid, depositMinor = 0, at, ...said }: Said,
+  { isPaid, depositMinor = 0, at, ...said }: ImportedOrderDetails,
   nowMs: number,
 ): Order {
   const { orderId, currency, elsewhere } = said

@@ -1,4 +1,4 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { numberText } from '#shared/orders/numbers'
 import type { Order } from '#shared/orders/order'
@@ -7,14 +7,14 @@ import { allUnder } from '../../../../cluster/etcd/all-under'
 import { put, remove } from '../../../../cluster/etcd/txn'
 import { keyspace, oldCodeKeys, purchasesOf } from '../../../../data/keyspace'
 import { allOrders, orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
-import { type Held, isUntouched, type Parts, type Stored, type Write } from '../shelf'
-import { idStart, type Said, saidOf, shortHash } from './order'
-import type { Places } from './places'
+import { type ExistingRecord, isUntouched, type ListImportDependencies, type ImportableRecord, type ImportWrite } from '../shelf'
+import { idStart, type ImportedOrderDetails, saidOf, shortHash } from './order'
+import type { ImportPlaces } from './places'
 
-export type HeldOrder = Held<Order & Stored>
+export type HeldOrder = ExistingRecord<Order & ImportableRecord>
 
 /** An order that a file may speak of. */
-export interface Known extends Said {
+export interface KnownOrder extends ImportedOrderDetails {
   /** Absent until it is first written, and for an order that the venue has sold itself. */
   held?: HeldOrder
   /** The order, if the venue has sold it itself. */
@@ -25,7 +25,7 @@ export interface Known extends Said {
   buyerPhone?: string | undefined
 }
 
-export async function readImported({ connection }: Pick<Parts, 'connection'>): Promise<HeldOrder[]> {
+export async function readImported({ connection }: Pick<ListImportDependencies, 'connection'>): Promise<HeldOrder[]> {
   const all: HeldOrder[] = []
   for await (const { kv, order } of allOrders(connection, { idStart }))
     if (order.elsewhere)
@@ -40,21 +40,21 @@ const hasSameTickets = ({ steps = [], operations, erasedAt, moves, cancelled }: 
   steps.every(({ action }) => action === 'note-set' || action === 'reprint') &&
   !(erasedAt ?? moves ?? cancelled)
 
-export type Orders = Awaited<ReturnType<typeof openOrders>>
+export type ImportedOrders = Awaited<ReturnType<typeof openOrders>>
 
 /** The imported orders, by their ids, numbers and barcodes. */
-export async function openOrders(parts: Parts) {
+export async function openOrders(parts: ListImportDependencies) {
   const { connection } = parts
   const records = await readImported(parts)
   const [byId, byNumber, byCode] = [
-    new Map<string, Known>(),
-    new Map<string, Known>(),
-    new Map<string, Known>(),
+    new Map<string, KnownOrder>(),
+    new Map<string, KnownOrder>(),
+    new Map<string, KnownOrder>(),
   ]
   const searched = new Set<string>()
   const imports = await allUnder(connection, keyspace.listImport.prefix('tickets'))
   let last = Math.max(0, ...imports.map(kv => keyspace.listImport.read(kv).lastOrder ?? 0))
-  function list(known: Known): Known {
+  function list(known: KnownOrder): KnownOrder {
     byId.set(known.orderId, known)
     byNumber.set(known.number, known)
     for (const { code, isCancelled } of known.elsewhere.tickets)
@@ -74,7 +74,7 @@ export async function openOrders(parts: Parts) {
     lastOrder: () => last,
     nextNumber: () => numberText(tillElsewhere, 'order', ++last),
     /** The order that has this as its number here, as in the venue's own export. */
-    async numbered(number: string, eventId: string): Promise<Known | undefined> {
+    async numbered(number: string, eventId: string): Promise<KnownOrder | undefined> {
       if (/^\w+-\d{6,}$/.test(number) && !byNumber.has(number) && !searched.has(eventId)) {
         searched.add(eventId)
         const orderIds = [...(await orderIdsOf(connection, eventId))].filter(orderId => !byId.has(orderId))
@@ -93,11 +93,11 @@ export async function openOrders(parts: Parts) {
 
 /** Takes an order from one state to another, with its claims and its indexes. Undefined stands for no order. */
 export function orderWrite(
-  places: Places,
+  places: ImportPlaces,
   held: HeldOrder,
   before: Order | undefined,
   after: Order | undefined,
-): Write {
+): ImportWrite {
   const [had, has] = [before, after].map(
     order =>
       new Map(
@@ -122,11 +122,11 @@ export function orderWrite(
 
 /** The orders that one order of the file has become, and the id for a further one. */
 export async function familyOf(
-  orders: Orders,
-  { order: { key, lastingKey = key, number }, agency, tickets }: Entry<'tickets'>,
+  orders: ImportedOrders,
+  { order: { key, lastingKey = key, number }, agency, tickets }: ImportEntry<'tickets'>,
   eventId: string,
 ) {
-  const family: Known[] = []
+  const family: KnownOrder[] = []
   const idAt = (n: number) => idStart + shortHash(agency?.name, lastingKey, n)
   for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
   const nextId = idAt(family.length)

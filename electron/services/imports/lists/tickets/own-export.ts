@@ -1,17 +1,17 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
-import type { Known, Orders } from './orders'
+import type { KnownOrder, ImportedOrders } from './orders'
 
 /** Recognises the rows of the venue's own export, for orders that the venue has sold or changed itself. No file changes those. */
-export function createOwnExport(orders: Orders) {
+export function createOwnExport(orders: ImportedOrders) {
   const met = new WeakSet<TicketLine>()
-  const exported = new WeakSet<Known>()
+  const exported = new WeakSet<KnownOrder>()
   return {
     /** Whether the row's number is that of such an order, and that has these tickets now. No later row gets them. */
     async isRowOf(
-      { order: { number }, state, tickets }: Entry<'tickets'>,
+      { order: { number }, state, tickets }: ImportEntry<'tickets'>,
       eventId: string,
     ): Promise<boolean> {
       const known = number ? await orders.numbered(number, eventId) : undefined
@@ -38,6 +38,6 @@ export function createOwnExport(orders: Orders) {
       return true
     },
     /** The file has this order as it is now, so it lacks none of the tickets that the order came with. */
-    has: (order: Known): boolean => exported.has(order),
+    has: (order: KnownOrder): boolean => exported.has(order),
   }
 }

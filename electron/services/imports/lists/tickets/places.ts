@@ -1,4 +1,4 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { Order, Place } from '#shared/orders/order'
 import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
@@ -7,18 +7,18 @@ import type { Compare, Op } from '../../../../cluster/etcd/model'
 import { absent, put, remove, unchanged } from '../../../../cluster/etcd/txn'
 import { type Claim, claimKey, claimsOf, keyspace, lentKey } from '../../../../data/keyspace'
 import { placeAt, rivalsOf, shownState } from '../../../../data/replica'
-import type { Parts } from '../shelf'
+import type { ListImportDependencies } from '../shelf'
 
 const { claim, lent } = keyspace
 
 /** Who has a place: an order, or else somebody with this name. */
-export type Holder = { orderId: string } | { name: string; reason?: 'seat-held' | 'in-basket' }
+export type PlaceOccupant = { orderId: string } | { name: string; reason?: 'seat-held' | 'in-basket' }
 
-export type Places = ReturnType<typeof openPlaces>
+export type ImportPlaces = ReturnType<typeof openPlaces>
 
 /** Who has the places of the performances that an import touches, as it will be once the import's orders are written. */
 export function openPlaces(
-  { connection, replica }: Parts,
+  { connection, replica }: ListImportDependencies,
   sellerOf: (orderId: string) => string | undefined,
 ) {
   const loaded = new Set<string>()
@@ -49,7 +49,7 @@ export function openPlaces(
   const rivals = (place: Place) => rivalsOf(replica.state, { ...place, placeLabel: '' })
 
   /** A sold ticket outweighs a hold of the venue, but not another agency's quota. */
-  function holderOf(place: Place, agency: string | undefined): Holder | undefined {
+  function holderOf(place: Place, agency: string | undefined): PlaceOccupant | undefined {
     for (const own of [place, ...rivals(place)]) {
       const found = claimAt(own)
       if (found?.state === 'hold') return { name: found.sellerName, reason: 'in-basket' }
@@ -67,7 +67,7 @@ export function openPlaces(
     eventId: string,
     wanted: string | undefined,
     agency: string | undefined,
-    { among, needs }: Pick<Entry<'tickets'>['tickets'][number], 'among' | 'needs'> = {},
+    { among, needs }: Pick<ImportEntry<'tickets'>['tickets'][number], 'among' | 'needs'> = {},
   ): Place | undefined {
     const inventory = inventoryOf(eventId)
     const next = (name: string, end: number, fits: (slot: number) => boolean) => {

@@ -1,15 +1,15 @@
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { placeAt, type ReplicaState } from '../../../../data/replica'
-import { markedAgain, type Stored } from '../shelf'
-import type { Places } from './places'
+import { markedAgain, type ImportableRecord } from '../shelf'
+import type { ImportPlaces } from './places'
 
 /**
  * An order as it was before an import, with the places that it gets back. One standing place is as good as another.
  * @returns undefined if somebody else has one of its seats now, a standing area is full, or its performance is no longer as it was
  */
-export function withPlacesAgain<Value extends Order & Stored>(
-  places: Places,
+export function withPlacesAgain<Value extends Order & ImportableRecord>(
+  places: ImportPlaces,
   state: ReplicaState,
   now: Order,
   before: Value,

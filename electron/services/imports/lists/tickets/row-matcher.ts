@@ -1,42 +1,42 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { Turn } from '../shelf'
-import { leftBehind, type Match, matchOf, withCompanions } from './matching'
-import type { Known } from './orders'
+import type { ImportBatch } from '../shelf'
+import { leftBehind, type TicketMatch, matchOf, withCompanions } from './matching'
+import type { KnownOrder } from './orders'
 
-type Sold = Entry<'tickets'>
+type SaleToMatch = ImportEntry<'tickets'>
 
-interface Beside {
+interface RowMatcherDependencies {
   /** The tickets that a row has meant. */
   matched: WeakSet<OldTicket>
-  withZeros(entry: Sold): Sold
-  isBuyerOf(order: Known, entry: Sold): Promise<boolean>
+  withZeros(entry: SaleToMatch): SaleToMatch
+  isBuyerOf(order: KnownOrder, entry: SaleToMatch): Promise<boolean>
 }
 
 /** Gives each ticket of a row the venue's ticket that it means, among those of the orders `meant`. No later row gets that one. */
-export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
+export function createRowMatcher({ matched, withZeros, isBuyerOf }: RowMatcherDependencies) {
   const isMatched = (old: OldTicket) => matched.has(old)
-  const codes = new WeakMap<Turn['part'], Set<string | undefined>>()
-  function codesOf(part: Turn['part']) {
+  const codes = new WeakMap<ImportBatch['part'], Set<string | undefined>>()
+  function codesOf(part: ImportBatch['part']) {
     const all =
       codes.get(part) ??
-      new Set((part as Sold[]).flatMap(row => withZeros(row).tickets.map(({ code }) => code)))
+      new Set((part as SaleToMatch[]).flatMap(row => withZeros(row).tickets.map(({ code }) => code)))
     codes.set(part, all)
     return all
   }
 
   async function movedAlong(
-    entry: Sold,
+    entry: SaleToMatch,
     eventId: string,
-    meant: readonly Known[],
-    found: readonly (Match | undefined)[],
-    { part }: Turn,
-  ): Promise<Match[]> {
-    const ofBuyer: Known[] = []
+    meant: readonly KnownOrder[],
+    found: readonly (TicketMatch | undefined)[],
+    { part }: ImportBatch,
+  ): Promise<TicketMatch[]> {
+    const ofBuyer: KnownOrder[] = []
     for (const order of meant.filter(order => order.isOpen))
       if (found.some(match => match?.order === order) || (await isBuyerOf(order, entry))) ofBuyer.push(order)
     if (ofBuyer.length === 0) return []
-    const rows = (part as Sold[]).filter(
+    const rows = (part as SaleToMatch[]).filter(
       other => other.performance === entry.performance && withZeros(other).order.key === entry.order.key,
     )
     return leftBehind(
@@ -47,22 +47,22 @@ export function createRowMatcher({ matched, withZeros, isBuyerOf }: Beside) {
     )
   }
 
-  function taken(match: Match | undefined) {
+  function taken(match: TicketMatch | undefined) {
     if (match) matched.add(match.old)
     return match
   }
 
   return async function matchRow(
-    entry: Sold,
+    entry: SaleToMatch,
     eventId: string,
-    meant: readonly Known[],
-    turn: Turn,
-  ): Promise<(Match | undefined)[]> {
+    meant: readonly KnownOrder[],
+    turn: ImportBatch,
+  ): Promise<(TicketMatch | undefined)[]> {
     const isCancelled = entry.state === 'cancelled'
     const isWhole = Boolean(entry.order.isWhole)
     const isListed = (code: string) => entry.order.onlyAdds === true || codesOf(turn.part).has(code)
     const isNamedByOrder = (name: string) =>
-      (turn.part as Sold[]).some(
+      (turn.part as SaleToMatch[]).some(
         other =>
           other.order.key === entry.order.key &&
           other.performance === entry.performance &&

@@ -1,15 +1,15 @@
-import type { Entry } from '#shared/imports/entries'
-import type { Fate } from '#shared/imports/fates'
+import type { ImportEntry } from '#shared/imports/entries'
+import type { ImportOutcome } from '#shared/imports/fates'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Turn } from '../shelf'
-import type { Desk } from './desk'
-import type { Match } from './matching'
-import { familyOf, type Known } from './orders'
+import type { ImportBatch } from '../shelf'
+import type { TicketImportContext } from './desk'
+import type { TicketMatch } from './matching'
+import { familyOf, type KnownOrder } from './orders'
 
-type Sold = Entry<'tickets'>
+type OrderSaleEntry = ImportEntry<'tickets'>
 
 /** What the rows of one order of the file have come to so far. */
-export interface Rows {
+export interface OrderRowsSummary {
   hasValid: boolean
   /** One of them did not come in, so the file does not have the order whole. */
   isLacking: boolean
@@ -18,19 +18,19 @@ export interface Rows {
   /** The username of the last one's buyer. */
   buyer?: string | undefined
   /** The orders whose tickets they have meant. */
-  orders: Set<Known>
+  orders: Set<KnownOrder>
   /** The tickets that they have moved, as they were. */
-  moved: Match[]
+  moved: TicketMatch[]
 }
-export const noRows = (): Rows => ({ hasValid: false, isLacking: false, orders: new Set(), moved: [] })
+export const noRows = (): OrderRowsSummary => ({ hasValid: false, isLacking: false, orders: new Set(), moved: [] })
 
 /** Cancels what an earlier file had of an order, and this one lacks. @returns the last row's fate and the lost tickets, if there were any */
 export async function cancelRest(
-  desk: Desk,
-  rows: Rows,
-  entry: Sold,
-  turn: Turn,
-): Promise<{ fate: Fate; lost: Sold | undefined } | undefined> {
+  desk: TicketImportContext,
+  rows: OrderRowsSummary,
+  entry: OrderSaleEntry,
+  turn: ImportBatch,
+): Promise<{ fate: ImportOutcome; lost: OrderSaleEntry | undefined } | undefined> {
   const { orders, places, drafts, ofSameBuyer, unmatched, onOtherDates, entryOf } = desk
   const named = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
     order => entry.order.number || order.buyer === rows.buyer,

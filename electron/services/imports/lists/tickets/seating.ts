@@ -1,20 +1,20 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Place } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
 import { placeAt } from '../../../../data/replica'
 import { buyerNamed } from '../../../customers'
 import { readOrders } from '../../../orders'
-import type { Parts, Taken } from '../shelf'
-import { type Match, movesAway } from './matching'
-import type { Known, Orders } from './orders'
-import type { Holder, Places } from './places'
+import type { ListImportDependencies, EntryImportResult } from '../shelf'
+import { type TicketMatch, movesAway } from './matching'
+import type { KnownOrder, ImportedOrders } from './orders'
+import type { PlaceOccupant, ImportPlaces } from './places'
 
-export type Verdict = Pick<Taken, 'fate' | 'refused' | 'after'>
+export type SeatingVerdict = Pick<EntryImportResult, 'fate' | 'refused' | 'after'>
 
 /** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. A seat that `isLeft` by another ticket of the same order is free for the row's ticket `n`. */
-export function createSeating({ connection, replica }: Parts, orders: Orders, places: Places) {
-  async function nameOf(holder: Holder): Promise<string> {
+export function createSeating({ connection, replica }: ListImportDependencies, orders: ImportedOrders, places: ImportPlaces) {
+  async function nameOf(holder: PlaceOccupant): Promise<string> {
     if ('name' in holder) return holder.name
     const known = orders.byId.get(holder.orderId)
     const { order } = (known ? undefined : await readOrders(connection, [holder.orderId]))?.[0] ?? {}
@@ -27,22 +27,22 @@ export function createSeating({ connection, replica }: Parts, orders: Orders, pl
   }
 
   return async function seat(
-    entry: Entry<'tickets'>,
+    entry: ImportEntry<'tickets'>,
     eventId: string,
-    matches: readonly (Match | undefined)[],
-    meant: readonly Known[],
+    matches: readonly (TicketMatch | undefined)[],
+    meant: readonly KnownOrder[],
     isLeft: (place: Place, n: number) => boolean,
-  ): Promise<Place[] | Verdict> {
+  ): Promise<Place[] | SeatingVerdict> {
     const inventory = replica.state.inventories.get(eventId)
     const agency = entry.agency?.name
     const found: Place[] = []
     const fresh: Place[] = []
-    let verdict: Verdict | undefined
+    let verdict: SeatingVerdict | undefined
     for (const [n, { areaId, slot, among, needs, code = '' }] of entry.tickets.entries()) {
       const refused = async (
-        reason: NonNullable<Taken['refused']>['reason'],
-        holder: Holder = { name: '' },
-      ): Promise<Verdict> => ({
+        reason: NonNullable<EntryImportResult['refused']>['reason'],
+        holder: PlaceOccupant = { name: '' },
+      ): Promise<SeatingVerdict> => ({
         fate: 'refused',
         refused: { reason, ticket: n, other: await nameOf(holder) },
       })

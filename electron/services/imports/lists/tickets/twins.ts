@@ -1,24 +1,24 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { Parts, Turn } from '../shelf'
-import type { Match } from './matching'
-import type { Known, Orders } from './orders'
+import type { ListImportDependencies, ImportBatch } from '../shelf'
+import type { TicketMatch } from './matching'
+import type { KnownOrder, ImportedOrders } from './orders'
 
-type Sold = Entry<'tickets'>
+type TwinSaleEntry = ImportEntry<'tickets'>
 
 /** Without numbers, nothing shows that a booking has moved to another date. This finds the tickets that a new row may have been. */
-export function createTwinFinder({ replica, clock }: Parts, orders: Orders, matched: WeakSet<OldTicket>) {
-  const ofBuyers = new Map<string | undefined, Known[]>()
+export function createTwinFinder({ replica, clock }: ListImportDependencies, orders: ImportedOrders, matched: WeakSet<OldTicket>) {
+  const ofBuyers = new Map<string | undefined, KnownOrder[]>()
   for (const own of orders.byId.values())
     if (own.buyer && !own.elsewhere.number && !ofBuyers.get(own.buyer)?.push(own))
       ofBuyers.set(own.buyer, [own])
   const eventOf = (eventId: string) => replica.state.inventories.get(eventId)?.event?.value
 
   /** @returns as many tickets of that buyer, for another coming date of the show, which the file does not have for them */
-  return function twinOf(entry: Sold, eventId: string, buyer: string | undefined, { part }: Turn): Match[] {
+  return function twinOf(entry: TwinSaleEntry, eventId: string, buyer: string | undefined, { part }: ImportBatch): TicketMatch[] {
     if (entry.order.number || !entry.order.isWhole) return []
     const isListed = (old: OldTicket) =>
-      (part as Sold[]).some(
+      (part as TwinSaleEntry[]).some(
         other => other.performance === old.eventId && other.order.buyer?.name === entry.order.buyer?.name,
       )
     const mayHaveMoved = (old: OldTicket) =>

@@ -1,10 +1,10 @@
-import type { Entry } from '#shared/imports/entries'
-import type { Fate } from '#shared/imports/fates'
-import { isStillThere, type Match } from './matching'
+import type { ImportEntry } from '#shared/imports/entries'
+import type { ImportOutcome } from '#shared/imports/fates'
+import { isStillThere, type TicketMatch } from './matching'
 
 /** Each list has an item for each ticket of a row. */
-interface Compared {
-  matches: readonly (Match | undefined)[]
+interface TicketComparison {
+  matches: readonly (TicketMatch | undefined)[]
   /** The file has another place, price or barcode than the venue. */
   isOther: readonly boolean[]
   /** That, or only one of them has it as paid. */
@@ -15,9 +15,9 @@ interface Compared {
 
 /** The fate of a valid row that changes no ticket, because the venue has it already, or has changed its order since. */
 export function fateWithoutChange(
-  { order, state }: Entry<'tickets'>,
-  { matches, isOther, differs, isAmended }: Compared,
-): Fate | undefined {
+  { order, state }: ImportEntry<'tickets'>,
+  { matches, isOther, differs, isAmended }: TicketComparison,
+): ImportOutcome | undefined {
   const { order: first } = matches[0] ?? {}
   const isThere = matches.every(match => match && isStillThere(match))
   if (!differs.includes(true)) {

@@ -1,18 +1,18 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import { ticketsMinor } from '#shared/orders/order'
 import { sum } from '#shared/orders/worth'
 import { type ReplicaState, typesSelling } from '../../../../data/replica'
 import { priceTypeOf } from '../price-types'
-import type { Match } from './matching'
+import type { TicketMatch } from './matching'
 
-type Sold = Entry<'tickets'>
-type Prices = (number | undefined)[]
+type SaleToPrice = ImportEntry<'tickets'>
+type TicketPrices = (number | undefined)[]
 
 /** What the venue asks for each ticket of a row. */
 function venuePrices(
   state: ReplicaState,
-  { performance: eventId, tickets, priceName: ofRow = '', isUnpriced }: Sold,
-): Prices {
+  { performance: eventId, tickets, priceName: ofRow = '', isUnpriced }: SaleToPrice,
+): TicketPrices {
   if (typeof eventId !== 'string') return tickets.map(() => undefined)
   // A ticket without an area gets a seat of the first section that has one free.
   const [firstSection = ''] = [...(state.inventories.get(eventId)?.areas ?? [])].flatMap(
@@ -26,21 +26,21 @@ function venuePrices(
   })
 }
 
-const totalOf = (prices: Prices) => sum(prices.map(price => price ?? Number.NaN))
+const totalOf = (prices: TicketPrices) => sum(prices.map(price => price ?? Number.NaN))
 
 /** The prices of a row's tickets as shares of their order's sum, if those that it has had or the venue's add up to that. */
 function sharesOfOrder(
   state: ReplicaState,
-  entry: Sold,
-  matches: readonly (Match | undefined)[],
-  part: readonly Sold[],
+  entry: SaleToPrice,
+  matches: readonly (TicketMatch | undefined)[],
+  part: readonly SaleToPrice[],
 ) {
   const rows = part.filter(other => other.order.key === entry.order.key && other.state === entry.state)
   const tickets = rows.flatMap(row => row.tickets)
   const had = matches[0]?.order.elsewhere.tickets.filter(ticket => !ticket.isCancelled) ?? []
   if (matches.every(Boolean) && had.length === tickets.length && ticketsMinor(had) === ticketsMinor(tickets))
     return matches.map(match => match?.old.priceMinor)
-  const listed = (row: Sold) =>
+  const listed = (row: SaleToPrice) =>
     ticketsMinor(row.tickets) === 0 ? row.tickets.map(() => 0) : venuePrices(state, row)
   return totalOf(rows.flatMap(listed)) === ticketsMinor(tickets) ? listed(entry) : undefined
 }
@@ -52,12 +52,12 @@ function sharesOfOrder(
  */
 export function withPrices(
   state: ReplicaState,
-  entry: Sold,
-  matches: readonly (Match | undefined)[],
-  part: readonly Sold[],
-): Sold {
+  entry: SaleToPrice,
+  matches: readonly (TicketMatch | undefined)[],
+  part: readonly SaleToPrice[],
+): SaleToPrice {
   const had = matches.map(match => match?.old.priceMinor)
-  function pricesOf(): Prices | undefined {
+  function pricesOf(): TicketPrices | undefined {
     if (entry.isUnpriced) {
       const due = entry.state === 'unpaid' ? venuePrices(state, entry) : []
       return had.map((price, n) => price ?? due[n])

@@ -1,10 +1,10 @@
-import type { Entry } from '#shared/imports/entries'
+import type { ImportEntry } from '#shared/imports/entries'
 import type { HeldOrder } from './orders'
 
 const bare = (text: string) => text.replace(/^0+(?=\d+$)/, '')
 
 /** A spreadsheet drops the zeros in front. A row that is an earlier file's gets back those of its barcodes and its number. */
-export function zerosOf(records: readonly HeldOrder[]): (entry: Entry<'tickets'>) => Entry<'tickets'> {
+export function zerosOf(records: readonly HeldOrder[]): (entry: ImportEntry<'tickets'>) => ImportEntry<'tickets'> {
   /** By what is left of them. A text that the venue has as it is stands for itself. */
   const printed = new Map<string, string>()
   function list(scope: unknown[], text: string | undefined) {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import type { Step } from '../../history'
+import type { HistoryStep } from '../../history'
 import { fatesIn } from './changes'
 
 const orderWith = (operations: string[]) => ({ orderId: 'a', status: 'sold', operations })
-const stepOf = (values: Record<string, object>): Step => ({
+const stepOf = (values: Record<string, object>): HistoryStep => ({
   revision: 1,
   at: 0,
   changes: Object.entries(values).map(([key, value]) => ({

@@ -1,26 +1,26 @@
 import { isDeepStrictEqual } from 'node:util'
 import { operationsOf } from '../../checker/effects'
-import { isKind, type Violation, type World } from '../../checker/world'
-import type { Step, Written } from '../../history'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import type { HistoryStep, HistoryWrite } from '../../history'
 import type { Age } from '../history'
-import { isUpkeep, keysOf, openIn, untilRecovered, type Value, valuesIn, worldAfter } from './reading'
+import { isUpkeep, keysOf, openIn, untilRecovered, type RestoredValue, valuesIn, worldAfter } from './reading'
 
 /** `recordless`: it is there, but its audit record did not fit its till's trail any more. */
-type Fate = 'there' | 'recordless' | 'open' | 'gone'
+type ChangeOutcome = 'there' | 'recordless' | 'open' | 'gone'
 
 /** @returns a function that says what has become, in this age, of an earlier revision with an audit record */
-export function fatesIn({ steps }: Age): (step: Step) => Fate {
+export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   const world = worldAfter(steps)
-  const textOf = ({ key, value }: Written) => `${key} ${value}`
+  const textOf = ({ key, value }: HistoryWrite) => `${key} ${value}`
   const written = new Set(steps.flatMap(({ changes }) => changes.map(textOf)))
   const conflicts = openIn(world, 'conflict').map(({ changeId }) => Number(String(changeId).split('.')[1]))
-  const lost = openIn(world, 'lost').map(({ order }) => order as Value | undefined)
+  const lost = openIn(world, 'lost').map(({ order }) => order as RestoredValue | undefined)
   const erased = [...world.values()].flatMap(({ value }) =>
     value.erasedAt ? String(value.username ?? value.orderId) : [],
   )
-  const isBack = (write: Written) =>
+  const isBack = (write: HistoryWrite) =>
     written.has(textOf(write)) || erased.some(id => textOf(write).includes(id))
-  const storedAs = (order: Value) => world.get(`order:${order.orderId}`)?.value
+  const storedAs = (order: RestoredValue) => world.get(`order:${order.orderId}`)?.value
 
   const backup = new Set(steps[0]?.changes.map(textOf))
 
@@ -41,16 +41,16 @@ export function fatesIn({ steps }: Age): (step: Step) => Fate {
 }
 
 /** Whether some of `later` are this order, and have all of its steps between them. */
-function include(later: readonly (Value | undefined)[], order: Value): boolean {
+function include(later: readonly (RestoredValue | undefined)[], order: RestoredValue): boolean {
   const same = later.filter(one => one?.orderId === order.orderId && one?.status !== 'abandoned')
   const steps = same.flatMap(operationsOf)
   return same.length > 0 && operationsOf(order).every(id => steps.includes(id))
 }
 
-export const hasRecord = ({ changes }: Step): boolean => changes.some(({ key }) => isKind('audit', key))
+export const hasRecord = ({ changes }: HistoryStep): boolean => changes.some(({ key }) => isKind('audit', key))
 
 /** Each confirmed change is there, or is named as open. */
-export function goneViolations(confirmed: readonly Step[], next: Age): Violation[] {
+export function goneViolations(confirmed: readonly HistoryStep[], next: Age): ChaosViolation[] {
   const fateOf = fatesIn(next)
   return confirmed
     .slice(1)
@@ -64,31 +64,31 @@ export function goneViolations(confirmed: readonly Step[], next: Age): Violation
 }
 
 /** With all tills on, the replay leads through the very store that was confirmed, and leaves nothing to decide. */
-export function exactViolations(confirmed: readonly Step[], before: Age, next: Age): Violation[] {
+export function exactViolations(confirmed: readonly HistoryStep[], before: Age, next: Age): ChaosViolation[] {
   const [was, is] = [worldAfter(confirmed), worldAfter(untilRecovered(next))]
   const lastSeen = before.steps.at(-1)?.revision ?? 0
-  const isUnseen = ({ key }: Written) => isKind('recovered', key) && Number(key.split('.')[1]) > lastSeen
+  const isUnseen = ({ key }: HistoryWrite) => isKind('recovered', key) && Number(key.split('.')[1]) > lastSeen
   const later = [
     ...before.steps.slice(confirmed.length),
     ...next.steps.filter(({ changes }) => changes.some(isUnseen)),
   ]
   const unsure = new Set(later.flatMap(({ changes }) => changes.map(({ key }) => key)))
-  const lasting = (world: World, key: string) => (world.get(key)?.leaseId ? undefined : world.get(key)?.value)
+  const lasting = (world: ChaosKeyspace, key: string) => (world.get(key)?.leaseId ? undefined : world.get(key)?.value)
   const differing = [...new Set([...was.keys(), ...is.keys()])].filter(
     key => !isUpkeep(key) && !unsure.has(key) && !isDeepStrictEqual(lasting(was, key), lasting(is, key)),
   )
-  const shown = (world: World, key: string) => JSON.stringify(lasting(world, key))?.slice(0, 200) ?? 'absent'
+  const shown = (world: ChaosKeyspace, key: string) => JSON.stringify(lasting(world, key))?.slice(0, 200) ?? 'absent'
   const end = worldAfter(next.steps)
   return [
     ...differing.map(
-      (key): Violation => ({
+      (key): ChaosViolation => ({
         rule: 'not-as-it-was',
         counts: 'other',
         about: `${key} was ${shown(was, key)} and is ${shown(is, key)}`,
       }),
     ),
     ...[...openIn(end, 'lost'), ...openIn(end, 'conflict')].map(
-      (open): Violation => ({
+      (open): ChaosViolation => ({
         rule: 'needs-a-decision',
         counts: 'other',
         about: `${open.action ?? 'sale'} ${open.orderId ?? open.changeId}`,

@@ -2,7 +2,7 @@ import { codeViolations } from '../../checker/codes'
 import { noEffects, noteEffects } from '../../checker/effects'
 import { judgeOutcomes } from '../../checker/outcomes'
 import { trailOf } from '../../checker/trail'
-import { applied, type Violation, type World } from '../../checker/world'
+import { applied, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
 import type { Subject } from '../../history'
 import type { Age, RestoreHistory } from '../history'
 import { exactViolations, fatesIn, goneViolations, hasRecord } from './changes'
@@ -14,7 +14,7 @@ import { gateViolations, lockViolations } from './rounds'
 const toldWithTrail = 5
 
 /** Checks a run with restores. Nothing is read but its history, and no code of the recovery is used. */
-export function checkRestores(history: RestoreHistory): Violation[] {
+export function checkRestores(history: RestoreHistory): ChaosViolation[] {
   const { ages, attempts, journals } = history
   const last = ages.at(-1) as Age
   const world = worldAfter(last.steps)
@@ -47,10 +47,10 @@ export function checkRestores(history: RestoreHistory): Violation[] {
 }
 
 /** The last age has all that the tills were told, each once, unless it is named as open. Baskets do not outlast a restore. */
-function onceViolations({ ages, attempts }: RestoreHistory, last: Age): Violation[] {
+function onceViolations({ ages, attempts }: RestoreHistory, last: Age): ChaosViolation[] {
   const effects = noEffects()
-  const violations: Violation[] = []
-  const [before, after]: [World, World] = [new Map(), new Map()]
+  const violations: ChaosViolation[] = []
+  const [before, after]: [ChaosKeyspace, ChaosKeyspace] = [new Map(), new Map()]
   for (const step of last.steps) {
     applied(after, step)
     noteEffects(effects, step, before, after)

@@ -1,6 +1,6 @@
-import { isKind, type Violation, type World } from '../../checker/world'
-import type { Age, Mail, RestoreHistory } from '../history'
-import { openIn, type Value } from './reading'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import type { Age, ChaosMail, RestoreHistory } from '../history'
+import { openIn, type RestoredValue } from './reading'
 
 /** A till that is killed may not have the changes of so long before on its disk. */
 const journalLagMs = 1_000
@@ -11,7 +11,7 @@ export function mailedTwice({
   leftAloneAt,
   ages,
 }: Pick<RestoreHistory, 'mails' | 'leftAloneAt'> & { ages: readonly Pick<Age, 'endedAt'>[] }): string[] {
-  const isKnown = ({ at }: Mail) =>
+  const isKnown = ({ at }: ChaosMail) =>
     !leftAloneAt.some(from => {
       const { endedAt = from } = ages.find(age => age.endedAt > from) ?? {}
       return from - journalLagMs < at && at <= endedAt
@@ -23,17 +23,17 @@ export function mailedTwice({
 }
 
 /** What the shop and the readers of email have seen. `world` is the store at the end. */
-export function outsideViolations(history: RestoreHistory, world: World): Violation[] {
+export function outsideViolations(history: RestoreHistory, world: ChaosKeyspace): ChaosViolation[] {
   const { calls, servedRevoked } = history
   const orders = [
     ...[...world].flatMap(([key, { value }]) => (isKind('order', key) ? [value] : [])),
-    ...openIn(world, 'lost').map(({ order = {} }) => order as Value),
+    ...openIn(world, 'lost').map(({ order = {} }) => order as RestoredValue),
   ]
-  const violations: Violation[] = []
+  const violations: ChaosViolation[] = []
   for (const { idempotencyKey, orderIds } of calls) {
     const made = orders
       .filter(({ payments = [] }) =>
-        (payments as Value[]).some(({ reference }) => reference === idempotencyKey),
+        (payments as RestoredValue[]).some(({ reference }) => reference === idempotencyKey),
       )
       .map(({ orderId }) => String(orderId))
     const all = [...new Set([...orderIds, ...made])]

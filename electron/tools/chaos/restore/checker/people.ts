@@ -1,16 +1,16 @@
-import { isKind, type Violation, type World } from '../../checker/world'
+import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
 import type { RestoreHistory } from '../history'
 
 /** A campaign's customer has a name that nobody else has. */
 const names = (text: string, username: string) => text.includes(`Customer ${username}`)
 
-export const erasedIn = (world: World): string[] =>
+export const erasedIn = (world: ChaosKeyspace): string[] =>
   [...world].flatMap(([key, { value }]) =>
     isKind('user', key) && value.erasedAt ? String(value.username) : [],
   )
 
 /** No key has the name or the address of an erased person. */
-export const storeViolations = (world: World, erased: readonly string[]): Violation[] =>
+export const storeViolations = (world: ChaosKeyspace, erased: readonly string[]): ChaosViolation[] =>
   [...world].flatMap(([key, { value }]) => {
     const text = JSON.stringify(value)
     return erased
@@ -21,7 +21,7 @@ export const storeViolations = (world: World, erased: readonly string[]): Violat
 export const journalViolations = (
   journals: RestoreHistory['journals'],
   erased: readonly string[],
-): Violation[] =>
+): ChaosViolation[] =>
   [...journals].flatMap(([till, text]) =>
     erased
       .filter(username => names(text, username))

@@ -1,10 +1,10 @@
-import { applied, isKind, type Violation, type World } from '../../checker/world'
-import type { Step } from '../../history'
+import { applied, isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import type { HistoryStep } from '../../history'
 import type { Age } from '../history'
 import { hasRecord } from './changes'
-import { isReplay, keysOf, openIn, untilRecovered, type Value, valuesIn } from './reading'
+import { isReplay, keysOf, openIn, untilRecovered, type RestoredValue, valuesIn } from './reading'
 
-const violation = (rule: string, { revision }: Step, about: string): Violation => ({
+const violation = (rule: string, { revision }: HistoryStep, about: string): ChaosViolation => ({
   rule,
   counts: 'other',
   revision,
@@ -12,7 +12,7 @@ const violation = (rule: string, { revision }: Step, about: string): Violation =
 })
 
 /** Nobody works during the first round. Before it, a message that was under way may still arrive. */
-export function gateViolations(age: Age): Violation[] {
+export function gateViolations(age: Age): ChaosViolation[] {
   const steps = untilRecovered(age)
   return steps
     .slice(steps.findIndex(step => valuesIn(step, 'era').some(({ round }) => round)))
@@ -21,9 +21,9 @@ export function gateViolations(age: Age): Violation[] {
 }
 
 /** What a round has left open stays as it is, until it is decided. A later lock may be unknown to a till for a moment. */
-export function lockViolations({ steps }: Age): Violation[] {
-  const world: World = new Map()
-  const violations: Violation[] = []
+export function lockViolations({ steps }: Age): ChaosViolation[] {
+  const world: ChaosKeyspace = new Map()
+  const violations: ChaosViolation[] = []
   let locked: string[] = []
   for (const step of steps) {
     applied(world, step)
@@ -40,12 +40,12 @@ export function lockViolations({ steps }: Age): Violation[] {
   return violations
 }
 
-const lockedIn = (world: World): string[] => [
+const lockedIn = (world: ChaosKeyspace): string[] => [
   ...openIn(world, 'conflict').flatMap(({ locks }) => locks as string[]),
   ...openIn(world, 'lost')
     .filter(({ action, tickets, totalMinor }) => action || tickets || totalMinor)
     .flatMap(({ orderId, order }) => {
-      const { payments = [], discounts = [] } = (order ?? {}) as Record<string, Value[]>
+      const { payments = [], discounts = [] } = (order ?? {}) as Record<string, RestoredValue[]>
       return [
         `order:${orderId}`,
         ...payments.flatMap(({ method, reference }) => (method === 'gift' ? `gift:${reference}` : [])),

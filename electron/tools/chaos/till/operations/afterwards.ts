@@ -2,15 +2,15 @@ import { dueCalledOff } from '#shared/cancelling/called-off'
 import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { cardsFor, tendersFor } from '../tenders'
-import type { Window } from '../window'
-import type { Operation } from './operation'
+import type { ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 import { aSale, change, hasSold, recentOrder } from './steps'
 
 const isPaying = (order: Order) => order.status === 'paying' && openCard(order) !== undefined
 const isDue = ({ payments }: Order) => payments.some(({ status }) => status === 'refund-due')
 
 /** Operations on the payment of an existing order. */
-export const afterwardOperations: readonly Operation[] = [
+export const afterwardOperations: readonly ChaosOperation[] = [
   {
     name: 'the last word on a card',
     weight: 4,
@@ -127,7 +127,7 @@ export const afterwardOperations: readonly Operation[] = [
 ]
 
 async function lastWord(
-  window: Window,
+  window: ChaosWindow,
   operation: string,
   order: Order,
   whose: { by: 'device' } | { by: 'supervisor'; reason: string },

@@ -1,27 +1,27 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
-import type { Wanted } from '#shared/selling/contract'
+import type { PlaceSelection } from '#shared/selling/contract'
 import { venue } from '../../venue'
-import type { Told } from '../recorder'
+import type { RecordedOutcome } from '../recorder'
 import {
   aBasket,
   bestTogether,
   forget,
-  type Held,
+  type ChaosBasket,
   hasBasket,
   newIds,
   something,
   tillNow,
-  type Window,
+  type ChaosWindow,
 } from '../window'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 
 const isSeat = ({ areaId }: TicketLine) => areaId === venue.hall.areaId
-const hasSeat = ({ lines }: Held) => lines.some(isSeat)
+const hasSeat = ({ lines }: ChaosBasket) => lines.some(isSeat)
 
 /** Operations on a basket before it is sold. */
-export const basketOperations: readonly Operation[] = [
+export const basketOperations: readonly ChaosOperation[] = [
   {
     name: 'hold',
     weight: 6,
@@ -148,11 +148,11 @@ export const basketOperations: readonly Operation[] = [
 
 /** Holds places in a new basket. `BASKET_CHANGED` still counts as success if the till shows the basket. */
 export function openBasket(
-  { terminal, recorder }: Window,
+  { terminal, recorder }: ChaosWindow,
   operation: string,
   ids: { basketId: string; orderId: string },
-  wanted: Wanted[] | (() => Promise<Pick<Held, 'lines'>>),
-): Promise<Told<Pick<Held, 'lines'>>> {
+  wanted: PlaceSelection[] | (() => Promise<Pick<ChaosBasket, 'lines'>>),
+): Promise<RecordedOutcome<Pick<ChaosBasket, 'lines'>>> {
   return recorder.attempt(operation, { does: 'open-basket', basketId: ids.basketId }, async () => {
     try {
       if (typeof wanted === 'function') return await wanted()
@@ -167,7 +167,7 @@ export function openBasket(
 }
 
 /** Updates the cashier's view of a basket from the terminal, whatever the outcome of the change was. */
-async function lookAt(window: Window, basket: Held, told: Told<unknown>): Promise<void> {
+async function lookAt(window: ChaosWindow, basket: ChaosBasket, told: RecordedOutcome<unknown>): Promise<void> {
   const { baskets } = await tillNow(window.terminal)
   const shown = baskets.find(({ basketId }) => basketId === basket.basketId)
   if (shown) basket.lines = shown.lines
@@ -175,7 +175,7 @@ async function lookAt(window: Window, basket: Held, told: Told<unknown>): Promis
 }
 
 /** Frees a basket; the window is done with it whatever is answered. */
-export async function letGo(window: Window, basket: Held): Promise<void> {
+export async function letGo(window: ChaosWindow, basket: ChaosBasket): Promise<void> {
   const { terminal, recorder } = window
   const { basketId } = basket
   forget(window, basket)

@@ -3,8 +3,8 @@ import type { SlotRange } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../data/replica'
 import { venue } from '../../venue'
-import { bestSeats, manager, newIds, type Window } from '../window'
-import type { Operation } from './operation'
+import { bestSeats, manager, newIds, type ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 
 const { eventId, hall } = venue
 const kinds = ['house', 'kill', 'press', 'companion'] as const
@@ -14,23 +14,23 @@ const lookedAt = 400
 const rangeOf = (slot: number): SlotRange => ({ areaId: hall.areaId, first: slot, last: slot })
 
 /** A few of the best seats, each as its own range because they need not be neighbours. */
-const someSeats = (window: Window) =>
+const someSeats = (window: ChaosWindow) =>
   bestSeats(window, 3).flatMap(want => (want.pick === 'slot' ? rangeOf(want.slot) : []))
 
 /** The seats that this terminal shows blocked. */
-function blockedSeats({ terminal }: Window): number[] {
+function blockedSeats({ terminal }: ChaosWindow): number[] {
   const claims = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)?.claims
   if (!claims) return []
   return Array.from({ length: lookedAt }, (_, slot) => slot).filter(
     slot => stateOf(claims, slot) === slotState.blocked,
   )
 }
-const hasBlocked = (window: Window) => blockedSeats(window).length > 0
-const someBlocked = (window: Window) =>
+const hasBlocked = (window: ChaosWindow) => blockedSeats(window).length > 0
+const someBlocked = (window: ChaosWindow) =>
   window.random.shuffled(blockedSeats(window)).slice(0, 1 + window.random.below(3))
 
 /** Keeping seats from sale, and giving them back. */
-export const blockOperations: readonly Operation[] = [
+export const blockOperations: readonly ChaosOperation[] = [
   {
     name: 'block for a while',
     weight: 0.6,
@@ -89,7 +89,7 @@ export const blockOperations: readonly Operation[] = [
   },
 ]
 
-async function block(window: Window, until: { releaseAt?: string }): Promise<void> {
+async function block(window: ChaosWindow, until: { releaseAt?: string }): Promise<void> {
   const { terminal, recorder, random } = window
   const ranges = someSeats(window)
   if (ranges.length === 0) return

@@ -1,15 +1,15 @@
 import { newId } from '#shared/base/ids'
 import { ticketsMinor } from '#shared/orders/order'
 import { cash } from '../../../testing/terminal'
-import { aBasket, hasBasket, manager, type Window } from '../window'
-import type { Operation } from './operation'
+import { aBasket, hasBasket, manager, type ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 import { order } from './sales'
 
 /** So few that two tills give the same address at once. */
 const addresses = Array.from({ length: 40 }, (_, n) => `Customer.${n}@example.org`)
 
 /** The people who buy. */
-export const customerOperations: readonly Operation[] = [
+export const customerOperations: readonly ChaosOperation[] = [
   {
     name: 'make a customer',
     weight: 1.5,
@@ -36,7 +36,7 @@ export const customerOperations: readonly Operation[] = [
 ]
 
 /** Creates a customer. If the outcome is unknown, queues a retry with the same data. */
-async function make(window: Window, customer: { username: string; email: string }): Promise<void> {
+async function make(window: ChaosWindow, customer: { username: string; email: string }): Promise<void> {
   const { terminal, recorder, unsettled } = window
   const { username } = customer
   const told = await recorder.attempt('make a customer', { does: 'make-customer', username }, () =>

@@ -2,12 +2,12 @@ import { newId } from '#shared/base/ids'
 import { type ListedOrder, listedOrder } from '#shared/door/listed-order'
 import { byName } from '../../../../services/door/comers'
 import type { DoorList } from '../../../../services/door/list'
-import type { Window } from '../window'
-import type { Operation } from './operation'
+import type { ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 import { ordersFrom } from './steps'
 
 /** The guests of the newest few orders crowd at every door. Without the cluster, a door knows only older ones. */
-async function crowdAt({ terminal }: Window, list: DoorList): Promise<ListedOrder[]> {
+async function crowdAt({ terminal }: ChaosWindow, list: DoorList): Promise<ListedOrder[]> {
   const newest = [...list.orders.keys()].at(-1) ?? ''
   const reading = ordersFrom(terminal, newest, 100).then(orders => {
     for (const order of orders) if (order.lines.length > 0) list.takeOrder(listedOrder(order, undefined))
@@ -16,7 +16,7 @@ async function crowdAt({ terminal }: Window, list: DoorList): Promise<ListedOrde
   return [...list.orders.values()].slice(-2)
 }
 
-export const doorOperations: readonly Operation[] = [
+export const doorOperations: readonly ChaosOperation[] = [
   {
     name: 'let a guest in',
     weight: 3,

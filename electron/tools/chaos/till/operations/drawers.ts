@@ -3,27 +3,27 @@ import { newId } from '#shared/base/ids'
 import { madeKind } from '#shared/drawers/movement'
 import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import { sharedNow } from '../../../bench/clock'
-import { manager, type Window } from '../window'
-import type { Operation } from './operation'
+import { manager, type ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 
 /** Every till chooses among the same trays. */
 const trays = Array.from({ length: 30 }, (_, n) => n + 1)
 /** Tills close on the same beat, so that those who chose the same shift close it at once. */
 const beatMs = 400
 
-const stateAt = ({ terminal }: Window) => terminal.drawers.state.state()
-const shiftsAt = (window: Window) => stateAt(window).drawers.flatMap(({ shift }) => shift ?? [])
-const freeTrays = (window: Window) =>
+const stateAt = ({ terminal }: ChaosWindow) => terminal.drawers.state.state()
+const shiftsAt = (window: ChaosWindow) => stateAt(window).drawers.flatMap(({ shift }) => shift ?? [])
+const freeTrays = (window: ChaosWindow) =>
   trays.filter(tray => !shiftsAt(window).some(({ drawer }) => drawer === tray))
 
-function needsTray(window: Window): boolean {
+function needsTray(window: ChaosWindow): boolean {
   const { here, today, provisional } = stateAt(window)
   const shift = shiftsAt(window).find(({ drawer }) => drawer === here)
   return !shift || shift.day < today || provisional.some(count => count.shift.number === shift.number)
 }
 
 /** Takes a step on the drawers. If its outcome is unknown, the window later sends it again. */
-async function step(window: Window, name: string, work: (operationId: string) => Promise<unknown>) {
+async function step(window: ChaosWindow, name: string, work: (operationId: string) => Promise<unknown>) {
   const operationId = newId()
   const send = async () => {
     const told = await window.recorder.attempt(name, { does: 'drawer-step', operationId }, () =>
@@ -39,8 +39,8 @@ const onShift = (
   name: string,
   weight: number,
   fits: (shift: Shift) => boolean,
-  run: (window: Window, shift: Shift) => Promise<unknown>,
-): Operation => ({
+  run: (window: ChaosWindow, shift: Shift) => Promise<unknown>,
+): ChaosOperation => ({
   name,
   weight,
   can: window => shiftsAt(window).some(fits),
@@ -50,7 +50,7 @@ const onShift = (
 const isSelling = ({ state, drawer }: Shift) => state === 'open' && drawer !== safe
 
 /** Opening, moving, counting and closing. Cash needs a shift, so a till without a tray soon opens one. */
-export const drawerOperations: readonly Operation[] = [
+export const drawerOperations: readonly ChaosOperation[] = [
   {
     name: 'open a shift',
     weight: 100,
@@ -94,14 +94,14 @@ export const drawerOperations: readonly Operation[] = [
 ]
 
 /** Without the cluster, the count is provisional, and the till closes the shift later by itself. */
-function count({ terminal, recorder, random }: Window, shift: Shift) {
+function count({ terminal, recorder, random }: ChaosWindow, shift: Shift) {
   const counted = { cash: { EUR: random.below(500_00) } }
   return recorder.attempt('count', { does: 'nothing-checked' }, () =>
     terminal.drawers.count(manager, { operationId: newId(), shift: markOf(shift), counted }),
   )
 }
 
-async function close({ terminal, recorder }: Window, shift: Shift) {
+async function close({ terminal, recorder }: ChaosWindow, shift: Shift) {
   await pause(beatMs - (sharedNow() % beatMs))
   await recorder.attempt(
     'close a shift',

@@ -5,14 +5,14 @@ import { type Order, ticketsMinor } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
 import { venue } from '../../venue'
 import { backTo, cardsFor, tendersFor } from '../tenders'
-import { aBasket, hasBasket, newIds, type Window } from '../window'
-import type { Operation } from './operation'
+import { aBasket, hasBasket, newIds, type ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 import { aReservation, hasReserved } from './orders'
 import { inSomeSeconds, noteSale, order } from './sales'
 import { change } from './steps'
 
 /** One or two programmes, new gift cards or donations. */
-function someGoods({ random }: Window): WantedPiece[] {
+function someGoods({ random }: ChaosWindow): WantedPiece[] {
   const { articleId, priceMinor } = venue.programme
   return Array.from({ length: 1 + random.below(2) }, () =>
     random.pick<WantedPiece>([
@@ -25,10 +25,10 @@ function someGoods({ random }: Window): WantedPiece[] {
 
 const keptPiece = ({ status, goods = [] }: Order) =>
   status === 'sold' ? goods.findIndex(({ returnedIn }) => !returnedIn) : -1
-const withGoods = ({ sold }: Window) => sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
+const withGoods = ({ sold }: ChaosWindow) => sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
 
 /** Articles, gift cards, donations and deposits. */
-export const goodsOperations: readonly Operation[] = [
+export const goodsOperations: readonly ChaosOperation[] = [
   {
     name: 'sell goods alone',
     weight: 1,

@@ -7,7 +7,7 @@ import { drawerOperations } from './drawers'
 import { goodsOperations } from './goods'
 import { manualTicketOperations } from './manual-tickets'
 import { moveOperations } from './moves'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 import { orderOperations } from './orders'
 import { otherDateOperations } from './other-dates'
 import { planOperations } from './plans'
@@ -17,7 +17,7 @@ import { venueOperations } from './venue'
 import { waitingOperations } from './waiting'
 
 /** Everything that is done at the windows of a campaign. */
-export const operations: readonly Operation[] = [
+export const operations: readonly ChaosOperation[] = [
   ...basketOperations,
   ...moveOperations,
   ...saleOperations,

@@ -2,11 +2,11 @@ import type { TicketLine } from '#shared/orders/order'
 import { put } from '../../../../cluster/etcd/txn'
 import { keyspace } from '../../../../data/keyspace'
 import { bestSeats, newIds } from '../window'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 import { noteSale } from './sales'
 
 /** A blank asks for a seat that all windows want, so it often clashes. */
-export const manualTicketOperations: readonly Operation[] = [
+export const manualTicketOperations: readonly ChaosOperation[] = [
   {
     name: 'type in a blank',
     weight: 1,

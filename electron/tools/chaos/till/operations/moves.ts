@@ -1,16 +1,16 @@
 import { isRefusal } from '#shared/contract/refusals'
-import { aBasket, forget, hasBasket, newIds, type Window } from '../window'
-import type { Operation } from './operation'
+import { aBasket, forget, hasBasket, newIds, type ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 
 /** The open baskets of all terminals, as this terminal's replica shows them. */
-const standing = ({ terminal }: Window) =>
+const standing = ({ terminal }: ChaosWindow) =>
   [...terminal.replica.state.baskets.values()].map(({ value }) => value)
-const aside = (window: Window) => standing(window).filter(basket => basket.aside)
-const elsewhere = (window: Window) =>
+const aside = (window: ChaosWindow) => standing(window).filter(basket => basket.aside)
+const elsewhere = (window: ChaosWindow) =>
   standing(window).filter(({ terminalId }) => terminalId !== window.terminal.id)
 
 /** Operations that put a basket aside, or take it from another terminal. */
-export const moveOperations: readonly Operation[] = [
+export const moveOperations: readonly ChaosOperation[] = [
   {
     name: 'put aside',
     weight: 1,
@@ -102,7 +102,7 @@ export const moveOperations: readonly Operation[] = [
 ]
 
 async function takeHere(
-  window: Window,
+  window: ChaosWindow,
   how: 'recall' | 'takeOver',
   name: { terminalId: string; basketId: string },
 ): Promise<void> {

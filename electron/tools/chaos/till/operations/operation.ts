@@ -1,11 +1,11 @@
-import type { Window } from '../window'
+import type { ChaosWindow } from '../window'
 
 /** Something a cashier does. To add an operation, put it in a table and give each of its attempts a `Subject`. */
-export interface Operation {
+export interface ChaosOperation {
   name: string
   /** Its frequency relative to the other operations that are possible now. */
   weight: number
   /** Whether the operation is possible now. */
-  can?(window: Window): boolean
-  run(window: Window): Promise<void>
+  can?(window: ChaosWindow): boolean
+  run(window: ChaosWindow): Promise<void>
 }

@@ -2,18 +2,18 @@ import { depositedMinor } from '#shared/orders/deposits'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { refundableMinor } from '#shared/orders/order-rules'
 import { backTo, cardsFor, tendersFor } from '../tenders'
-import { bestSeats, forget, newIds, type Window } from '../window'
+import { bestSeats, forget, newIds, type ChaosWindow } from '../window'
 import { letGo, openBasket } from './baskets'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 import { aSale, change, hasSold, recentOrder } from './steps'
 
 /** The reservations of all tills: the first till to collect a reservation gets it. */
-const reserved = ({ terminal }: Window) =>
+const reserved = ({ terminal }: ChaosWindow) =>
   [...terminal.replica.state.reservations.keys()].map(key => key.slice('order:'.length))
-export const hasReserved = (window: Window) => reserved(window).length > 0
+export const hasReserved = (window: ChaosWindow) => reserved(window).length > 0
 
 /** What can happen to an order after it was made. */
-export const orderOperations: readonly Operation[] = [
+export const orderOperations: readonly ChaosOperation[] = [
   {
     name: 'refund',
     weight: 2,
@@ -128,7 +128,7 @@ export const orderOperations: readonly Operation[] = [
   },
 ]
 
-async function refund(window: Window, operation: string, order: Order, place: TicketLine): Promise<void> {
+async function refund(window: ChaosWindow, operation: string, order: Order, place: TicketLine): Promise<void> {
   const { selling, seller } = window.terminal
   const to = backTo(window)
   const amountMinor = refundableMinor(order, [place])
@@ -138,13 +138,13 @@ async function refund(window: Window, operation: string, order: Order, place: Ti
 }
 
 /** One of the reservations, as the cluster has it now. */
-export async function aReservation(window: Window): Promise<Order | undefined> {
+export async function aReservation(window: ChaosWindow): Promise<Order | undefined> {
   const { replica, connection } = window.terminal
   const kv = await connection.get(`order:${window.random.pick(reserved(window))}`).catch(() => undefined)
   return kv && replica.state.reservations.has(kv.key) ? (JSON.parse(kv.value) as Order) : undefined
 }
 
-async function collect(window: Window, operation: string, tenders: typeof tendersFor): Promise<void> {
+async function collect(window: ChaosWindow, operation: string, tenders: typeof tendersFor): Promise<void> {
   const { selling, seller } = window.terminal
   const order = await aReservation(window)
   if (!order) return

@@ -3,25 +3,25 @@ import { forOldDate, lossesAt } from '#shared/cancelling/called-off'
 import type { Order } from '#shared/orders/order'
 import { placeOf } from '../../../../services/selling'
 import { venue } from '../../venue'
-import type { Window } from '../window'
-import type { Operation } from './operation'
+import type { ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 import { sellAtOnce } from './sales'
 import { change } from './steps'
 
 const { eventId } = venue.postponed
 const dayMs = 86_400_000
 
-const eventAt = ({ terminal }: Window, id: string) => terminal.replica.state.inventories.get(id)?.event?.value
+const eventAt = ({ terminal }: ChaosWindow, id: string) => terminal.replica.state.inventories.get(id)?.event?.value
 
-function oldTickets(window: Window, order: Order) {
+function oldTickets(window: ChaosWindow, order: Order) {
   const event = eventAt(window, eventId)
   return event && order.status === 'sold' ? forOldDate(order, event) : []
 }
-const withOldTickets = (window: Window) =>
+const withOldTickets = (window: ChaosWindow) =>
   window.sold.filter(({ order }) => oldTickets(window, order).length > 0)
 
 /** Also those that have their other date already: a guest may ask again. */
-function losses(window: Window) {
+function losses(window: ChaosWindow) {
   const event = eventAt(window, eventId)
   return window.sold.flatMap(({ order }) =>
     (event ? lossesAt(order, event) : []).map(loss => ({ orderId: order.orderId, lostIn: loss.operationId })),
@@ -29,7 +29,7 @@ function losses(window: Window) {
 }
 
 /** One night is postponed again and again, and its guests go to the matinee instead. */
-export const otherDateOperations: readonly Operation[] = [
+export const otherDateOperations: readonly ChaosOperation[] = [
   {
     name: 'sell for an uncertain date',
     weight: 2,

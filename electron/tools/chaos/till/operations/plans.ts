@@ -3,14 +3,14 @@ import { claimKey, keyspace } from '../../../../data/keyspace'
 import { asProposed } from '../../../testing/moving'
 import { planOf, venue } from '../../venue'
 import { hasPit, manager } from '../window'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 import { sellAtOnce } from './sales'
 import { change } from './steps'
 
 const { eventId, hall } = venue
 
 /** Moves the gala back and forth between its layouts, and sells and refunds the seats that this concerns. */
-export const planOperations: readonly Operation[] = [
+export const planOperations: readonly ChaosOperation[] = [
   {
     name: 'move to the other plan',
     weight: 1,

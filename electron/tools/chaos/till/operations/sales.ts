@@ -1,33 +1,33 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Order, ticketsMinor } from '#shared/orders/order'
-import type { SaleReceipt, Wanted } from '#shared/selling/contract'
+import type { SaleReceipt, PlaceSelection } from '#shared/selling/contract'
 import { cash } from '../../../testing/terminal'
 import { venue } from '../../venue'
-import type { Told } from '../recorder'
+import type { RecordedOutcome } from '../recorder'
 import { cardsFor, tendersFor } from '../tenders'
 import {
   aBasket,
   anyPlaces,
   forget,
-  type Held,
+  type ChaosBasket,
   hasBasket,
   newIds,
   priceMinor,
   remember,
   something,
-  type Window,
+  type ChaosWindow,
 } from '../window'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 
 /** Refusals that leave the basket open: the cashier can retry, or take another payment. */
 const laterPerhaps = ['NO_QUORUM', 'STORAGE_FULL', 'VOUCHER_UNUSABLE', 'GIFT_TOO_LOW', 'NO_SHIFT']
 
 /** The end of a new reservation. */
-export const inSomeSeconds = ({ clock, random }: Window) =>
+export const inSomeSeconds = ({ clock, random }: ChaosWindow) =>
   new Date(clock.now() + 3_000 + random.below(8_000)).toISOString()
 
 /** Operations that create orders. */
-export const saleOperations: readonly Operation[] = [
+export const saleOperations: readonly ChaosOperation[] = [
   { name: 'commit', weight: 8, can: hasBasket, run: window => commit(window, aBasket(window)) },
   {
     name: 'commit, clicked twice',
@@ -118,7 +118,7 @@ export const saleOperations: readonly Operation[] = [
   },
 ]
 
-export async function sellAtOnce(window: Window, wanted: Wanted[]): Promise<void> {
+export async function sellAtOnce(window: ChaosWindow, wanted: PlaceSelection[]): Promise<void> {
   const { terminal, recorder } = window
   const { orderId } = newIds()
   const expectedMinor = priceMinor(window, wanted)
@@ -132,7 +132,7 @@ export async function sellAtOnce(window: Window, wanted: Wanted[]): Promise<void
   await sell()
 }
 
-export function commit(window: Window, basket: Held): Promise<void> {
+export function commit(window: ChaosWindow, basket: ChaosBasket): Promise<void> {
   const payments = cash(ticketsMinor(basket.lines))
   return order(window, basket, 'commit', (seller, from) =>
     window.terminal.selling.commit(seller, { ...from, payments }),
@@ -141,11 +141,11 @@ export function commit(window: Window, basket: Held): Promise<void> {
 
 /** Makes an order of a basket, in one way or another. */
 export async function order(
-  window: Window,
-  basket: Held,
+  window: ChaosWindow,
+  basket: ChaosBasket,
   operation: string,
   make: (
-    seller: Window['terminal']['seller'],
+    seller: ChaosWindow['terminal']['seller'],
     from: { basketId: string; orderId: string },
   ) => Promise<SaleReceipt>,
 ): Promise<void> {
@@ -160,9 +160,9 @@ export async function order(
 }
 
 export function noteSale(
-  window: Window,
+  window: ChaosWindow,
   orderId: string,
-  told: Told<{ order: Order }>,
+  told: RecordedOutcome<{ order: Order }>,
   again: () => Promise<void>,
 ): void {
   if (told.outcome === 'ok') remember(window, told.value.order)
@@ -171,7 +171,7 @@ export function noteSale(
 }
 
 /** Asks for an order's outcome. `ok` means that it was made, `refused` that it never will be. */
-async function settle(window: Window, orderId: string, again: () => Promise<void>): Promise<void> {
+async function settle(window: ChaosWindow, orderId: string, again: () => Promise<void>): Promise<void> {
   const { terminal, recorder } = window
   const told = await recorder.attempt('settle', { does: 'make-order', orderId }, async () => {
     const receipt = await terminal.selling.settle(orderId)

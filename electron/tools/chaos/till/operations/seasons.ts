@@ -1,13 +1,13 @@
 import { venue } from '../../venue'
 import { newIds } from '../window'
 import { openBasket } from './baskets'
-import type { Operation } from './operation'
+import type { ChaosOperation } from './operation'
 import { commit } from './sales'
 
 const { packageId, eventIds, choose } = venue.season
 
 /** Season tickets. Once they are sold, the other operations exchange, refund and scan their dates. */
-export const seasonOperations: readonly Operation[] = [
+export const seasonOperations: readonly ChaosOperation[] = [
   {
     name: 'sell a season ticket',
     weight: 2,

@@ -3,10 +3,10 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
 import type { KeyValue } from '../../../../cluster/etcd/model'
 import { keyspace } from '../../../../data/keyspace'
-import { remember, type Sold, type Window } from '../window'
+import { remember, type ChaosSale, type ChaosWindow } from '../window'
 
-export const hasSold = ({ sold }: Window) => sold.some(({ lines }) => lines.length > 0)
-export const aSale = ({ sold, random }: Window): Sold =>
+export const hasSold = ({ sold }: ChaosWindow) => sold.some(({ lines }) => lines.length > 0)
+export const aSale = ({ sold, random }: ChaosWindow): ChaosSale =>
   random.pick(sold.filter(({ lines }) => lines.length > 0))
 
 /** How many orders are searched for a suitable one. */
@@ -14,7 +14,7 @@ const lookedAt = 12
 
 /** The orders from this id on, or none if the cluster does not answer. */
 export async function ordersFrom(
-  { connection }: Window['terminal'],
+  { connection }: ChaosWindow['terminal'],
   orderId: string,
   limit: number,
 ): Promise<Order[]> {
@@ -26,7 +26,7 @@ export async function ordersFrom(
 
 /** Picks an order, of any till, that was begun right after an order of this window: ids sort by time. */
 export async function recentOrder(
-  { terminal, sold, random }: Window,
+  { terminal, sold, random }: ChaosWindow,
   isWanted: (order: Order) => boolean,
 ): Promise<Order | undefined> {
   if (sold.length === 0) return undefined
@@ -36,7 +36,7 @@ export async function recentOrder(
 
 /** Takes a step on an order. If the outcome is unknown, the window later resends the step or asks about it. */
 export async function change(
-  window: Window,
+  window: ChaosWindow,
   operation: string,
   orderId: string,
   work: (step: StepId) => Promise<Order>,
@@ -63,7 +63,7 @@ export async function change(
 }
 
 /** Remembers the order's unrefunded tickets, for this window's later operations. */
-function note(window: Window, order: Order): void {
+function note(window: ChaosWindow, order: Order): void {
   const isBack = (line: Order['lines'][number]) =>
     order.refunds.some(({ lines }) =>
       lines.some(

@@ -1,11 +1,11 @@
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../data/replica'
 import { pricesMinor, venue } from '../../venue'
-import { manager, type Window } from '../window'
-import type { Operation } from './operation'
+import { manager, type ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 
 /** The event that is cancelled once half of its places are taken, which is late in a campaign. */
-const calledOff = ({ terminal }: Window) => {
+const calledOff = ({ terminal }: ChaosWindow) => {
   const { eventId, floor } = venue.calledOff
   const night = terminal.replica.state.inventories.get(eventId)
   const area = night?.areas.get(floor.areaId)
@@ -13,7 +13,7 @@ const calledOff = ({ terminal }: Window) => {
 }
 
 /** Operations that change the venue while it is on sale. */
-export const venueOperations: readonly Operation[] = [
+export const venueOperations: readonly ChaosOperation[] = [
   {
     name: 'edit a price',
     weight: 0.6,
@@ -53,7 +53,7 @@ export const venueOperations: readonly Operation[] = [
   },
 ]
 
-async function cancel({ terminal, recorder }: Window, operation: string): Promise<void> {
+async function cancel({ terminal, recorder }: ChaosWindow, operation: string): Promise<void> {
   await recorder.attempt(operation, { does: 'nothing-checked' }, () =>
     terminal.events.cancel(manager, { eventId: venue.calledOff.eventId }),
   )

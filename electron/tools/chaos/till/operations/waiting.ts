@@ -2,21 +2,21 @@ import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../../data/keyspace'
 import { waitingListAt } from '../../../../services/selling'
 import { venue } from '../../venue'
-import type { Window } from '../window'
-import type { Operation } from './operation'
+import type { ChaosWindow } from '../window'
+import type { ChaosOperation } from './operation'
 
 const { eventId, floor } = venue.soldOut
 /** The checker judges these by the keys that they write. */
 const unjudged = { does: 'nothing-checked' } as const
 
-const entries = ({ terminal }: Window) => waitingListAt(terminal.replica.state, eventId)
-const openOffers = (window: Window) =>
+const entries = ({ terminal }: ChaosWindow) => waitingListAt(terminal.replica.state, eventId)
+const openOffers = (window: ChaosWindow) =>
   entries(window).filter(
     ({ orderId }) => orderId && window.terminal.replica.state.reservations.has(keyspace.order.key(orderId)),
   )
 
 /** A few places that come back all the time, for people who wait and for people who walk in. */
-export const waitingOperations: readonly Operation[] = [
+export const waitingOperations: readonly ChaosOperation[] = [
   {
     name: 'join the waiting list',
     weight: 0.8,

@@ -1,18 +1,18 @@
 import { grantLease } from '../etcd'
-import type { Keeps } from '../rules'
-import { type Basket, key, type State, type TerminalName, withTill } from '../state'
+import type { SellingRuleFilter } from '../rules'
+import { type ModelBasket, key, type SellingModelState, type TerminalName, withTill } from '../state'
 import { dropTxn, freeTxn, holdTxn, moveTxn } from '../transactions'
 import { certainBasket, isIdle, type ModelRequest, plain, seats, send, typeOf } from './request'
 
 /** The lease for a basket that is about to be opened. */
-function leaseForNewBasket(state: State, by: TerminalName): { state: State; lease: number } {
+function leaseForNewBasket(state: SellingModelState, by: TerminalName): { state: SellingModelState; lease: number } {
   const { lease } = state.tills[by]
   if (lease !== 0 && state.leases.includes(lease)) return { state, lease }
   const granted = grantLease(state)
   return { state: withTill(granted.state, by, { lease: granted.lease }), lease: granted.lease }
 }
 
-function newBasket(state: State, by: TerminalName, keeps: Keeps): { state: State; basket: Basket } {
+function newBasket(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): { state: SellingModelState; basket: ModelBasket } {
   const leased = leaseForNewBasket(state, by)
   const opened = state.tills[by].opened + 1
   const id = `${by}${keeps('basketIdOnce') ? opened : 1}`
@@ -33,7 +33,7 @@ export function hold(by: TerminalName, ...slots: number[]): ModelRequest {
       if (known && slots.some(slot => known.lines.includes(slot))) return undefined
       const manualTicket = known ? { state, basket: known } : newBasket(state, by, keeps)
       const leased = known && !keeps('basketKeepsLease') ? grantLease(manualTicket.state) : undefined
-      const after: Basket = {
+      const after: ModelBasket = {
         ...manualTicket.basket,
         ...(leased && { lease: leased.lease }),
         lines: [...manualTicket.basket.lines, ...slots],

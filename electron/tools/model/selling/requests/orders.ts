@@ -1,16 +1,16 @@
 import { toldAsItIs } from '../answers'
-import type { Keeps } from '../rules'
-import { type Basket, key, type Matter, type Order, read, type State, type TerminalName } from '../state'
+import type { SellingRuleFilter } from '../rules'
+import { type ModelBasket, key, type ModelSubject, type ModelOrder, read, type SellingModelState, type TerminalName } from '../state'
 import { exchangeTxn, looseVoucherTxn, operationTxn } from '../transactions'
 import { begun, certainBasket, isIdle, type ModelRequest, notice, send, timeIsOver } from './request'
 import { commit } from './sales'
 
 /** Computes the order after an operation; undefined if the operation does not apply. */
-type Change = (
-  order: Order,
-  state: State,
-  keeps: Keeps,
-) => { after: Order; freed?: readonly number[]; basket?: Basket; voucherBack?: boolean } | undefined
+type ModelOrderChange = (
+  order: ModelOrder,
+  state: SellingModelState,
+  keeps: SellingRuleFilter,
+) => { after: ModelOrder; freed?: readonly number[]; basket?: ModelBasket; voucherBack?: boolean } | undefined
 
 /** A wish that changes an order. The same wish again carries the same operation id. */
 function operation(
@@ -18,9 +18,9 @@ function operation(
   name: string,
   order: string,
   says: string,
-  change: Change,
+  change: ModelOrderChange,
 ): ModelRequest {
-  const matter: Matter = { order, operation: `${name} of ${order} by ${by}` }
+  const matter: ModelSubject = { order, operation: `${name} of ${order} by ${by}` }
   const { operation: id = '' } = matter
   return {
     says,

@@ -1,14 +1,14 @@
-import type { Keeps } from '../rules'
+import type { SellingRuleFilter } from '../rules'
 import {
-  type Basket,
+  type ModelBasket,
   idOf,
   key,
-  type Matter,
-  type Message,
+  type ModelSubject,
+  type ModelMessage,
   read,
-  type State,
+  type SellingModelState,
   type TerminalName,
-  type Txn,
+  type ModelTxn,
   terminalNames,
   withTill,
 } from '../state'
@@ -16,28 +16,28 @@ import {
 /** A person's one-time action at a terminal. `begin` sends its message if the state allows the action. */
 export interface ModelRequest {
   says: string
-  begin(state: State, keeps: Keeps): State | undefined
+  begin(state: SellingModelState, keeps: SellingRuleFilter): SellingModelState | undefined
 }
 
 export const seats = (slots: readonly number[]) =>
   slots.length === 1 ? `seat ${slots[0]}` : `seats ${slots.join(', ')}`
 
-export const send = (state: State, by: TerminalName, message: Message): State =>
+export const send = (state: SellingModelState, by: TerminalName, message: ModelMessage): SellingModelState =>
   withTill(state, by, { waiting: message, unanswered: undefined })
 
-export const isIdle = (state: State, by: TerminalName) =>
+export const isIdle = (state: SellingModelState, by: TerminalName) =>
   state.tills[by].status === 'running' && state.tills[by].waiting === undefined
 
 /** The terminal's basket, if the terminal is idle and the basket is not in doubt. */
-export const certainBasket = (state: State, by: TerminalName): Basket | undefined => {
+export const certainBasket = (state: SellingModelState, by: TerminalName): ModelBasket | undefined => {
   const { basket } = state.tills[by]
   return isIdle(state, by) && basket && !basket.outcomeUnknown ? basket : undefined
 }
 
-export const typeOf = (state: State) => read(state, 'type', key.type)
+export const typeOf = (state: SellingModelState) => read(state, 'type', key.type)
 
 /** Writes the id to the journal before its first message; the cashier waits for the outcome. */
-export function begun(state: State, by: TerminalName, matter: Matter, keeps: Keeps): State {
+export function begun(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
   const till = state.tills[by]
   const isKnown = till.journal.some(other => idOf(other) === idOf(matter))
   return withTill(state, by, {
@@ -46,13 +46,13 @@ export function begun(state: State, by: TerminalName, matter: Matter, keeps: Kee
   })
 }
 
-export const notice = (says: string, txn: Txn, tells?: string): Message => ({
+export const notice = (says: string, txn: ModelTxn, tells?: string): ModelMessage => ({
   says,
   txn,
   purpose: { step: 'notice', ...(tells && { tells }) },
 })
 
-export const timeIsOver = (state: State, by: TerminalName, keeps: Keeps) =>
+export const timeIsOver = (state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter) =>
   keeps('releaseOnAllClocks')
     ? terminalNames.every(name => state.past.includes(name))
     : state.past.includes(by)
@@ -61,8 +61,8 @@ export const timeIsOver = (state: State, by: TerminalName, keeps: Keeps) =>
 export function plain(
   by: TerminalName,
   says: string,
-  txn: (state: State, keeps: Keeps) => Txn | undefined,
-  tells?: (keeps: Keeps) => string | undefined,
+  txn: (state: SellingModelState, keeps: SellingRuleFilter) => ModelTxn | undefined,
+  tells?: (keeps: SellingRuleFilter) => string | undefined,
 ): ModelRequest {
   return {
     says: `${by} ${says}`,

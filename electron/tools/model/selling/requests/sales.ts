@@ -1,15 +1,15 @@
-import type { Keeps } from '../rules'
-import { type Basket, key, type Message, read, type State, type TerminalName, type Txn } from '../state'
-import { commitTxn, looseVoucherTxn, restOfGroupTxn, type Sale, sellAtOnceTxn } from '../transactions'
+import type { SellingRuleFilter } from '../rules'
+import { type ModelBasket, key, type ModelMessage, read, type SellingModelState, type TerminalName, type ModelTxn } from '../state'
+import { commitTxn, looseVoucherTxn, restOfGroupTxn, type ModelSale, sellAtOnceTxn } from '../transactions'
 import { begun, certainBasket, isIdle, type ModelRequest, notice, seats, send, typeOf } from './request'
 
 interface SaleRequest {
   voucher?: boolean
-  status?: Sale['status']
+  status?: ModelSale['status']
 }
 
 /** The id for a try of `customer`'s sale, or nothing if the customer has been served. */
-function saleId(state: State, by: TerminalName, customer: string, keeps: Keeps): string | undefined {
+function saleId(state: SellingModelState, by: TerminalName, customer: string, keeps: SellingRuleFilter): string | undefined {
   const { told } = state.tills[by]
   const tries = Object.keys(told).filter(id => id.split('#')[0] === customer)
   if (tries.some(id => told[id] === 'made')) return undefined
@@ -35,7 +35,7 @@ export function commit(by: TerminalName, customer: string, request: SaleRequest 
               charged: { ...state.charged, [id]: { keeper: key.basket(basket.id), lines: basket.lines } },
             }
       const loose = !keeps('groupInOne') && basket.lines.length > 2
-      const sale: Sale = {
+      const sale: ModelSale = {
         id,
         terminal: by,
         status,
@@ -68,9 +68,9 @@ export function commit(by: TerminalName, customer: string, request: SaleRequest 
   }
 }
 
-const voucherLeft = (state: State) => read(state, 'voucher', key.voucher)?.uses === 0
+const voucherLeft = (state: SellingModelState) => read(state, 'voucher', key.voucher)?.uses === 0
 
-function looseRest(sale: Sale, first: Txn, basket: Basket): Message | undefined {
+function looseRest(sale: ModelSale, first: ModelTxn, basket: ModelBasket): ModelMessage | undefined {
   const order = first.put.find(({ value }) => value.is === 'order')?.value
   return order?.is === 'order'
     ? notice('… and the rest of the group', restOfGroupTxn(sale, order, basket))
@@ -85,7 +85,7 @@ export function sellAtOnce(by: TerminalName, customer: string, ...slots: number[
       const id = isIdle(state, by) ? saleId(state, by, customer, keeps) : undefined
       if (!id || !type || type.cancelled) return undefined
       const matter = { order: id }
-      const sale: Sale = {
+      const sale: ModelSale = {
         id,
         terminal: by,
         status: 'sold',

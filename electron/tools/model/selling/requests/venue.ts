@@ -1,4 +1,4 @@
-import { key, read, type State, type TerminalName } from '../state'
+import { key, read, type SellingModelState, type TerminalName } from '../state'
 import { blockTxn, changePriceTxn, closeSaleTxn, freeBasketsTxn, unblockTxn } from '../transactions'
 import { type ModelRequest, plain, timeIsOver, typeOf } from './request'
 
@@ -16,7 +16,7 @@ export const releaseBlock = (by: TerminalName, slot: number): ModelRequest =>
     isBlocked(state, slot) && timeIsOver(state, by, keeps) ? unblockTxn(keeps, state, slot) : undefined,
   )
 
-const isBlocked = (state: State, slot: number) =>
+const isBlocked = (state: SellingModelState, slot: number) =>
   /^house/.test(read(state, 'claim', key.claim(slot))?.owner ?? '')
 
 export const changePrice = (by: TerminalName): ModelRequest =>

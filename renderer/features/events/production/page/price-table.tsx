@@ -3,7 +3,7 @@ import type { PriceKind } from '#shared/events/event'
 import type { PriceList } from '#shared/events/productions'
 import { TextField } from '../../../../ui/field'
 import { ruleOf } from '../../price-kinds'
-import type { Problems } from '../../problems'
+import type { EventProblems } from '../../problems'
 
 /** The name of a price's field. */
 export const cellOf = ({ eventIds }: Pick<PriceList, 'eventIds'>, type: string, { priceType }: PriceKind) =>
@@ -13,7 +13,7 @@ interface PriceTableProps {
   list: PriceList
   kinds: readonly PriceKind[]
   typed: Record<string, string>
-  problems: Problems
+  problems: EventProblems
   onTyped(part: Record<string, string>): void
 }
 

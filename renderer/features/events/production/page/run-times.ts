@@ -2,7 +2,7 @@ import type { ProductionDate, RunTimes } from '#shared/events/productions'
 import { closesMinutesAtMost, minutesBefore } from '#shared/events/schedule'
 import { productionText } from '../../../../ui/text/later'
 import { doorsProblem, moment, typedMinutes } from '../../field-kinds'
-import type { Problems } from '../../problems'
+import type { EventProblems } from '../../problems'
 
 /** The times of a run as they are typed. A time in which its dates differ is undefined. */
 export type TypedTimes = Record<'salesFrom' | 'doors' | 'closes', string | undefined>
@@ -31,7 +31,7 @@ function minutesIn(typed: string): number | null {
 export function timesProblems(
   { salesFrom = '', doors = '', closes = '' }: TypedTimes,
   timeZone: string,
-): Problems {
+): EventProblems {
   const problems = {
     salesFrom: moment.problem(salesFrom, timeZone),
     doors: doorsProblem(doors),

@@ -1,6 +1,6 @@
 import { moved, resized } from '#shared/halls/edits/arrange'
 import {
-  type Box,
+  type BoundingBox,
   boxAround,
   middleOf,
   middleOfShape,
@@ -9,25 +9,25 @@ import {
   type Point,
   plus,
 } from '#shared/halls/edits/geometry'
-import { boxOf, includes, nothing, type Selection, united, within } from '#shared/halls/edits/selection'
+import { boxOf, includes, nothing, type PlanSelection, united, within } from '#shared/halls/edits/selection'
 import { distance } from '#shared/halls/seating-blocks'
 import { toPlan } from '../../../../seat-map/camera'
-import type { MapView } from '../../../../seat-map/map-view'
+import type { MapViewport } from '../../../../seat-map/map-view'
 import type { Drag } from '../../../../seat-map/use-gestures'
 import { thePicture } from '../tools/picture'
 import { place } from '../tools/placing'
-import type { Tool } from '../tools/tools'
+import type { EditorTool } from '../tools/tools'
 import type { Editor } from '../use-editor'
-import type { Picked } from './picking'
+import type { MapSelection } from './picking'
 
 /** What a drag needs of the map. A drag outlasts renders, so it asks for the editor again at its end. */
 export interface DragMap {
   editor(): Editor
-  view: MapView
-  pick(at: Point): Picked | undefined
+  view: MapViewport
+  pick(at: Point): MapSelection | undefined
   /** The box that has a handle for resizing, if there is one. */
-  resizable: Box | undefined
-  showFrame(box: Box | undefined): void
+  resizable: BoundingBox | undefined
+  showFrame(box: BoundingBox | undefined): void
   /** Shifts the picture of the selection, without an edit. After a drop it stays until the new plan is painted. */
   shift(by: Point, state: 'moving' | 'dropped' | 'cancelled'): void
 }
@@ -64,7 +64,7 @@ export function dragFrom(map: DragMap, startPx: Point, event: PointerEvent): Dra
     : inPlanUnits(framing(map, start, adds ? selection : nothing))
 }
 
-function drawing(map: DragMap, tool: Tool, from: Point): Drag {
+function drawing(map: DragMap, tool: EditorTool, from: Point): Drag {
   return {
     move: at => map.editor().setPlacing({ tool, from, at }),
     drop: at => place(map.editor(), { tool, from, at }),
@@ -72,7 +72,7 @@ function drawing(map: DragMap, tool: Tool, from: Point): Drag {
   }
 }
 
-function framing(map: DragMap, start: Point, kept: Selection): Drag {
+function framing(map: DragMap, start: Point, kept: PlanSelection): Drag {
   return {
     move: to => map.showFrame(boxAround([start, to])),
     drop(at) {
@@ -84,7 +84,7 @@ function framing(map: DragMap, start: Point, kept: Selection): Drag {
   }
 }
 
-function resizing(map: DragMap, { left, top }: Box): Drag {
+function resizing(map: DragMap, { left, top }: BoundingBox): Drag {
   return {
     move: to => map.showFrame({ left, top, right: Math.max(left, to.x), bottom: Math.max(top, to.y) }),
     drop(at) {
@@ -97,7 +97,7 @@ function resizing(map: DragMap, { left, top }: Box): Drag {
 }
 
 /** A move snaps to straight across, to straight down, and to the axis of the stage. */
-function moving(map: DragMap, selection: Selection, start: Point): Drag {
+function moving(map: DragMap, selection: PlanSelection, start: Point): Drag {
   const before = map.editor().plan
   const stage = before.fixtures.find(
     ({ kind, fixtureId }) => kind === 'stage' && !selection.shapes.has(fixtureId),

@@ -1,5 +1,5 @@
 import type { PlanSeat } from '#shared/halls/plan'
-import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../../../../seat-map/scene'
+import { type CanvasContext, isPlain, pitchOf, type Scene, type SeatDrawing } from '../../../../seat-map/scene'
 import { circle, cross, disc, dot, numbers, slash, square } from '../../../../seat-map/shapes'
 import type { DrawnPlan } from './drawn-plan'
 import { colourOf, inkOn } from './zone-colours'
@@ -23,7 +23,7 @@ export function zoneDrawing({ hall, plan, seatAt }: DrawnPlan, selected?: Uint8A
   const onTop = colours.length
   const zoneAt = (index: number) => plan.zone[index] ?? 0
   const groupOf = (index: number) => (plan.badges.has(index) ? onTop : zoneAt(index))
-  const paint = (ctx: Context, scene: Scene, zone: number, seats: readonly number[]) => {
+  const paint = (ctx: CanvasContext, scene: Scene, zone: number, seats: readonly number[]) => {
     if (selected) square(ctx, scene, seats, half.ring, ringOf(scene))
     const where = (test: (seat: PlanSeat) => unknown) =>
       seats.filter(index => {
@@ -54,7 +54,7 @@ const ringOf = ({ palette }: Scene) => ({
 })
 
 function drawSeats(
-  ctx: Context,
+  ctx: CanvasContext,
   scene: Scene,
   colour: string | undefined,
   where: (test: (seat: PlanSeat) => unknown) => number[],

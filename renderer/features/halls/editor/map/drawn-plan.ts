@@ -2,12 +2,12 @@ import { emptyPlan, type FoundSeat, type HallPlan, type PlanSection, seatsIn } f
 import { sectionFrom } from '#shared/halls/sections'
 import { type Section, stagesAmong } from '#shared/halls/venue'
 import { type GridIndex, gridIndexOf } from '../../../../seat-map/grid-index'
-import { type Plan, planOf, rowOf } from '../../../../seat-plan/plan'
+import { type SeatPlan, planOf, rowOf } from '../../../../seat-plan/plan'
 
 /** A hall's plan as the seat map draws it. The map knows a seat by its index, and the hall by its id. */
 export interface DrawnPlan {
   hall: HallPlan
-  plan: Plan
+  plan: SeatPlan
   grid: GridIndex
   seatAt(index: number | undefined): FoundSeat | undefined
   seatWith(seatId: string): FoundSeat | undefined

@@ -9,7 +9,7 @@ import {
 } from 'react'
 import { flushSync } from 'react-dom'
 import { sizeOf } from '#shared/halls/edits/arrange'
-import { type Box, boxAround, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
+import { type BoundingBox, boxAround, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
 import { between, boxOf, nothing, pictureId, toggled } from '#shared/halls/edits/selection'
 import { mapActs } from '../../../../seat-map/map-acts'
 import { SeatOptions, seatOptionId } from '../../../../seat-map/seat-options'
@@ -25,7 +25,7 @@ import type { Editor, MapHandle } from '../use-editor'
 import { dragFrom } from './drags'
 import { zoneDrawing } from './drawing'
 import { BoxOutline, Handle, Outline, SketchOutline } from './outlines'
-import { type Picked, pick } from './picking'
+import { type MapSelection, pick } from './picking'
 import { PlanLayer } from './plan-layer'
 import { wordsOf } from './seat-words'
 import { bringIntoSight } from './sight'
@@ -34,7 +34,7 @@ import { usePictureBox } from './use-picture-box'
 import { useRoom } from './use-room'
 import { useSelectionLayer } from './use-selection-layer'
 
-const corners = (box: Box | undefined): Point[] => (box ? pointsOf(cornersOf(box)) : [])
+const corners = (box: BoundingBox | undefined): Point[] => (box ? pointsOf(cornersOf(box)) : [])
 
 /** The plan with its selection, the picture underneath and what a tool would draw. */
 export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Editor }) {
@@ -54,7 +54,7 @@ export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Ed
   })
   const { layerRef, shift } = useSelectionLayer(editor, picture, view, size)
   const hover = useHover(drawn, view, size)
-  const [frame, showFrame] = useState<Box>()
+  const [frame, showFrame] = useState<BoundingBox>()
   const cursor = editor.cursor && drawn.indexOf(editor.cursor.seatId)
   const selectedPicture = selection.shapes.has(pictureId) ? pictureBox : undefined
   const isOneShape = seats.length === 0 && shapes.length === 1
@@ -165,7 +165,7 @@ const isApart = ({ cursor, seats, selection }: Editor) =>
 /** A click selects. With Ctrl it adds or takes away, and with Shift it selects everything up to there. */
 function selectPicked(
   { drawn, cursor, selection, seats, select }: Editor,
-  picked: Picked | undefined,
+  picked: MapSelection | undefined,
   event: MouseEvent,
 ) {
   const adds = event.shiftKey || event.ctrlKey || event.metaKey

@@ -1,4 +1,4 @@
-import { type Box, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
+import { type BoundingBox, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
 import type { Sketch } from '../tools/tools'
 
 const pathOf = (points: readonly Point[]) =>
@@ -18,10 +18,10 @@ export function Outline({ points }: { points: readonly Point[] }) {
   )
 }
 
-export const BoxOutline = ({ box }: { box: Box }) => <Outline points={pointsOf(cornersOf(box))} />
+export const BoxOutline = ({ box }: { box: BoundingBox }) => <Outline points={pointsOf(cornersOf(box))} />
 
 /** The handle at a box's bottom right corner. It is a line without length, so that it keeps its size on the screen. */
-export function Handle({ box }: { box: Box }) {
+export function Handle({ box }: { box: BoundingBox }) {
   const d = pathOf([{ x: box.right, y: box.bottom }])
   return (
     <g strokeLinecap="square" className="cursor-nwse-resize">

@@ -1,6 +1,6 @@
 import { isWithin, type Point } from '#shared/halls/edits/geometry'
 import {
-  type Selection,
+  type PlanSelection,
   selectionOf,
   shapesOf,
   wholeRows,
@@ -8,15 +8,15 @@ import {
   wholeShape,
 } from '#shared/halls/edits/selection'
 import type { FoundSeat } from '#shared/halls/plan'
-import type { MapView } from '../../../../seat-map/map-view'
+import type { MapViewport } from '../../../../seat-map/map-view'
 import { distanceToShape } from '../../../../seat-map/outlines'
 import { meansSeats } from '../../../../seat-map/scene'
 import { labelBox, type PlanLabel } from '../../../../seat-map/section-names'
 import type { DrawnPlan } from './drawn-plan'
 import { seatUnder } from './use-hover'
 
-export interface Picked {
-  selection: Selection
+export interface MapSelection {
+  selection: PlanSelection
   seat?: FoundSeat
 }
 
@@ -31,10 +31,10 @@ const lineReach = 0.6
 export function pick(
   drawn: DrawnPlan,
   labels: readonly PlanLabel[],
-  view: MapView,
+  view: MapViewport,
   at: Point,
   clicks = 1,
-): Picked | undefined {
+): MapSelection | undefined {
   const { hall, plan } = drawn
   const seat = drawn.seatAt(seatUnder(drawn, view, at))
   if (seat) {

@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import type { MapView } from '../../../../seat-map/map-view'
+import type { MapViewport } from '../../../../seat-map/map-view'
 import { classes } from '../../../../ui/classes'
 
 /** A drawing in the plan's own units that follows the camera. Its lines keep their width. */
@@ -8,7 +8,7 @@ export function PlanLayer({
   className,
   children,
 }: {
-  view: MapView
+  view: MapViewport
   className?: string
   children: ReactNode
 }) {

@@ -1,13 +1,13 @@
 import { sizeOf } from '#shared/halls/edits/arrange'
-import { type Box, cornersOf, isWithin, middleOf, pointsOf } from '#shared/halls/edits/geometry'
+import { type BoundingBox, cornersOf, isWithin, middleOf, pointsOf } from '#shared/halls/edits/geometry'
 import { centred, framing, grown, type Size, toScreen } from '../../../../seat-map/camera'
-import type { MapView } from '../../../../seat-map/map-view'
+import type { MapViewport } from '../../../../seat-map/map-view'
 
 /** Something closer to an edge than this, in pixels, is out of sight; and so is something smaller than `least`. */
 const sight = { edge: 16, least: 7 }
 
 /** Moves the camera as little as needed to show `box`. */
-export function bringIntoSight(view: MapView, size: Size, box: Box): void {
+export function bringIntoSight(view: MapViewport, size: Size, box: BoundingBox): void {
   const { camera } = view
   const seen = grown({ left: 0, top: 0, right: size.width, bottom: size.height }, -sight.edge)
   const isSeen = pointsOf(cornersOf(box)).every(({ x, y }) => isWithin(seen, toScreen(camera, x, y)))

@@ -1,7 +1,7 @@
 import { type PointerEvent, useState } from 'react'
 import type { Point } from '#shared/halls/edits/geometry'
 import { type Size, toPlan } from '../../../../seat-map/camera'
-import type { MapView } from '../../../../seat-map/map-view'
+import type { MapViewport } from '../../../../seat-map/map-view'
 import { SeatTip } from '../../../../seat-map/seat-tip'
 import type { DrawnPlan } from './drawn-plan'
 import { wordsOf } from './seat-words'
@@ -10,13 +10,13 @@ import { wordsOf } from './seat-words'
 const reach = { pitches: 0.62, pixels: 3 }
 
 /** The seat under a point of the plan. */
-export function seatUnder({ plan, grid }: DrawnPlan, view: MapView, { x, y }: Point): number | undefined {
+export function seatUnder({ plan, grid }: DrawnPlan, view: MapViewport, { x, y }: Point): number | undefined {
   return grid.nearest(x, y, Math.max(reach.pitches * plan.pitch, reach.pixels / view.camera.scale))
 }
 
 /** The point of the plan under an event of the map. */
 export function pointUnder(
-  view: MapView,
+  view: MapViewport,
   event: { clientX: number; clientY: number; currentTarget: Element },
 ): Point {
   const { left, top } = event.currentTarget.getBoundingClientRect()
@@ -24,7 +24,7 @@ export function pointUnder(
 }
 
 /** The tip for the seat under the mouse, and the handlers that the map needs for it. */
-export function useHover(drawn: DrawnPlan, view: MapView | undefined, size: Size) {
+export function useHover(drawn: DrawnPlan, view: MapViewport | undefined, size: Size) {
   const [index, setIndex] = useState<number>()
   const hide = () => setIndex(undefined)
   const found = index === undefined ? undefined : drawn.seatAt(index)

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import type { Box } from '#shared/halls/edits/geometry'
+import type { BoundingBox } from '#shared/halls/edits/geometry'
 import type { HallPlan } from '#shared/halls/plan'
 
 /** Where the picture lies on the plan. Its height is known once the browser has read it. */
-export function usePictureBox(picture: HallPlan['picture']): Box | undefined {
+export function usePictureBox(picture: HallPlan['picture']): BoundingBox | undefined {
   const [proportion, setProportion] = useState<number>()
   const dataUrl = picture?.dataUrl
   useEffect(() => {

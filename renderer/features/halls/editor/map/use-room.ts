@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react'
 import { sizeOf } from '#shared/halls/edits/arrange'
 import {
-  type Box,
+  type BoundingBox,
   boxAround,
   cornersOf,
   isWithin,
@@ -19,7 +19,7 @@ const tooLarge = 2
 /** The editor can be zoomed out to this part of the whole plan's size, to draw beside it. */
 const widestZoom = 0.35
 
-function roomFor(points: readonly Point[]): Box {
+function roomFor(points: readonly Point[]): BoundingBox {
   const box = grown(boxAround(points), margin)
   const { x, y } = middleOf(box)
   const half = { x: least.width / 2, y: least.height / 2 }

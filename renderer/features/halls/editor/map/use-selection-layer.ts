@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useRef } from 'react'
 import type { Size } from '../../../../seat-map/camera'
-import type { MapView } from '../../../../seat-map/map-view'
-import type { Picture } from '../../../../seat-map/scene'
+import type { MapViewport } from '../../../../seat-map/map-view'
+import type { SeatMapModel } from '../../../../seat-map/scene'
 import { usePainter } from '../../../../seat-map/use-map'
 import type { Editor } from '../use-editor'
 import type { DragMap } from './drags'
@@ -13,8 +13,8 @@ import { zoneDrawing } from './drawing'
  */
 export function useSelectionLayer(
   { drawn, seats }: Editor,
-  picture: Picture | undefined,
-  view: MapView | undefined,
+  picture: SeatMapModel | undefined,
+  view: MapViewport | undefined,
   size: Size,
 ) {
   const layerRef = useRef<HTMLDivElement>(null)

@@ -4,7 +4,7 @@ import { turned } from '#shared/halls/edits/arrange'
 import { curveAtMost, type RowShape, shapeOf, stepLimits } from '#shared/halls/edits/row-shapes'
 import { Button } from '../../../../ui/button'
 import { editorText } from '../../../../ui/text/later'
-import { type CommandName, commands, rowEdits } from '../commands'
+import { type EditorCommandName, commands, rowEdits } from '../commands'
 import type { Editor } from '../use-editor'
 import { CommandLine, FigureField, Group, keyCap, Lines, pressing } from './controls'
 
@@ -87,11 +87,11 @@ export function Arranging({ editor, children }: { editor: Editor; children?: Rea
 function Stepper(props: {
   editor: Editor
   label: string
-  steps: readonly [less: CommandName, more: CommandName]
+  steps: readonly [less: EditorCommandName, more: EditorCommandName]
   children: ReactNode
 }) {
   const { editor, label, steps, children } = props
-  const button = (name: CommandName, sign: string, says: string) => (
+  const button = (name: EditorCommandName, sign: string, says: string) => (
     <Button
       size="tight"
       aria-label={says}

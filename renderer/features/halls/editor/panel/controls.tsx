@@ -5,14 +5,14 @@ import { TextField, type TextFieldProps } from '../../../../ui/field'
 import { Kbd } from '../../../../ui/kbd'
 import { format } from '../../../../ui/text'
 import { editorText } from '../../../../ui/text/later'
-import { type Command, carryOut } from '../commands'
+import { type EditorCommand, carryOut } from '../commands'
 import type { Editor } from '../use-editor'
 
 /** A key as it is printed on a keyboard. */
 export const keyCap = (key: string): string => key.replace('Escape', 'Esc').replace('Shift+', '⇧')
 
 /** A click on a command's button. The keys go back to the plan, unless the command asks for a field. */
-export const pressing = (editor: Editor, command: Command) => () => {
+export const pressing = (editor: Editor, command: EditorCommand) => () => {
   editor.mapRef.current?.focus()
   carryOut(editor, command)
 }
@@ -69,7 +69,7 @@ export function CommandLine({
   editor,
   command,
   ...line
-}: { editor: Editor; command: Command } & Omit<LineProps, 'onClick' | 'keys'>) {
+}: { editor: Editor; command: EditorCommand } & Omit<LineProps, 'onClick' | 'keys'>) {
   return <Line {...line} keys={command.key} onClick={pressing(editor, command)} />
 }
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import {
-  type Selection,
+  type PlanSelection,
   seatsWhere,
   shapesOf,
   wholeSections,
@@ -20,7 +20,7 @@ import { Zones } from './zones'
 export function Overview({ editor }: { editor: Editor }) {
   const { plan, seats, isReadOnly } = editor
   const tally = useMemo(() => tallyOf(plan), [plan])
-  const show = (selection: Selection) => {
+  const show = (selection: PlanSelection) => {
     editor.select(selection)
     editor.mapRef.current?.reveal(selection)
     editor.mapRef.current?.focus()

@@ -2,7 +2,7 @@ import { ImageUp, Trash2 } from 'lucide-react'
 import { withArea, withFixture } from '#shared/halls/edits/areas'
 import { resized, sizeOf } from '#shared/halls/edits/arrange'
 import { edge } from '#shared/halls/edits/geometry'
-import { boxOf, type Shape } from '#shared/halls/edits/selection'
+import { boxOf, type PlanShape } from '#shared/halls/edits/selection'
 import { editorText as text } from '../../../../ui/text/later'
 import { commands } from '../commands'
 import type { Editor } from '../use-editor'
@@ -24,7 +24,7 @@ export function ShapesPanel({ editor }: { editor: Editor }) {
   )
 }
 
-function ShapeFields({ editor, shape }: { editor: Editor; shape: Shape }) {
+function ShapeFields({ editor, shape }: { editor: Editor; shape: PlanShape }) {
   const { plan, selection, edit } = editor
   const area = plan.standing.find(({ areaId }) => areaId === shape.id)
   const size = sizeOf(boxOf(plan, selection))

@@ -1,5 +1,5 @@
 import { sizeOf } from '#shared/halls/edits/arrange'
-import { type Box, onPlan } from '#shared/halls/edits/geometry'
+import { type BoundingBox, onPlan } from '#shared/halls/edits/geometry'
 import { pictureId, selectionOf } from '#shared/halls/edits/selection'
 import { pictureLength } from '#shared/halls/plan'
 import { editorText } from '../../../../ui/text/later'
@@ -21,7 +21,7 @@ export async function layUnder(latest: () => Editor, file: File): Promise<void> 
   edit({ ...plan, picture: { ...(plan.picture ?? placeUnder(drawn.plan.bounds)), dataUrl } }, thePicture)
 }
 
-function placeUnder(bounds: Box) {
+function placeUnder(bounds: BoundingBox) {
   const width = onPlan(Math.max(leastWidth, sizeOf(bounds).width))
   return { x: onPlan((bounds.left + bounds.right - width) / 2), y: onPlan(bounds.top), width }
 }

@@ -9,18 +9,18 @@ import {
 } from '#shared/halls/edits/geometry'
 import { emptyPlan } from '#shared/halls/plan'
 import type { Editor } from '../use-editor'
-import { type Placing, sketchOf, type Tool } from './tools'
+import { type Placing, sketchOf, type EditorTool } from './tools'
 
 /** The room between the plan and a new thing that is put beside it, in seat widths. */
 const gap = 3 * usualStep.row
 
 /** Takes up a tool. It points at a free spot, so that Enter alone gives a good result. */
-export function takeTool(editor: Editor, tool: Tool): void {
+export function takeTool(editor: Editor, tool: EditorTool): void {
   editor.setPlacing({ tool, at: freeSpot(editor, tool), isByKey: true })
   editor.say(undefined)
 }
 
-function freeSpot({ drawn, seats, options }: Editor, tool: Tool): Point {
+function freeSpot({ drawn, seats, options }: Editor, tool: EditorTool): Point {
   const { bounds } = drawn.plan
   const [stage] = drawn.plan.stages
   const middle = { ...middleOf(bounds), ...(stage && { x: middleOfShape(stage).x }) }
@@ -47,7 +47,7 @@ export function setToolOptions(editor: Editor, changed: Partial<Editor['options'
 }
 
 /** These tools stay chosen after a click, because they are used many times in a row. */
-const repeated: readonly Tool[] = ['seat', 'table', 'pillar']
+const repeated: readonly EditorTool[] = ['seat', 'table', 'pillar']
 
 /** Draws what the tool shows, and selects it. */
 export function place(editor: Editor, placing: Placing): void {

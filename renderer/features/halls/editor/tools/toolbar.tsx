@@ -17,12 +17,12 @@ import { pictureId } from '#shared/halls/edits/selection'
 import { TextField } from '../../../../ui/field'
 import { Kbd } from '../../../../ui/kbd'
 import { editorText as text } from '../../../../ui/text/later'
-import { type Command, commands } from '../commands'
+import { type EditorCommand, commands } from '../commands'
 import { keyCap, pressing } from '../panel/controls'
 import type { Editor } from '../use-editor'
 import { taking } from '../use-keys'
 import { layUnder } from './picture'
-import { objectTools, type Tool } from './tools'
+import { objectTools, type EditorTool } from './tools'
 
 const icons = {
   rows: Grip,
@@ -32,13 +32,13 @@ const icons = {
   aisle: SeparatorVertical,
   door: DoorOpen,
   stage: Presentation,
-} satisfies Partial<Record<Tool, LucideIcon>>
+} satisfies Partial<Record<EditorTool, LucideIcon>>
 
 /** The tools that draw, and the field that selects by label. */
 export function Toolbar({ editor, latest }: { editor: Editor; latest: () => Editor }) {
   const { placing, selection, isReadOnly } = editor
   const isAtPicture = !placing && selection.shapes.has(pictureId)
-  const button = (name: string, Icon: LucideIcon, command: Command, isOn: boolean) => (
+  const button = (name: string, Icon: LucideIcon, command: EditorCommand, isOn: boolean) => (
     <button
       key={name}
       type="button"

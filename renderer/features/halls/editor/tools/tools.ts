@@ -1,6 +1,6 @@
 import { sizeOf } from '#shared/halls/edits/arrange'
 import {
-  type Box,
+  type BoundingBox,
   boxAround,
   cornerAt,
   cornersOf,
@@ -15,14 +15,14 @@ import {
   blockAt,
   inLineWithRow,
   inLineWithRows,
-  type Seating,
+  type NewSeatLayout,
   seatNear,
   tableAt,
   withSeatBeside,
   withSeating,
 } from '#shared/halls/edits/new-seats'
 import {
-  type Line,
+  type LineSegment,
   lineThrough,
   nextDoorLabel,
   withAisle,
@@ -30,7 +30,7 @@ import {
   withObstacle,
   withStandingArea,
 } from '#shared/halls/edits/new-shapes'
-import { type Edited, nothing } from '#shared/halls/edits/selection'
+import { type PlanEditResult, nothing } from '#shared/halls/edits/selection'
 import type { Numbering } from '#shared/halls/numbering'
 import { outlineOver } from '#shared/halls/obstacles'
 import type { HallPlan, PlanSection } from '#shared/halls/plan'
@@ -49,14 +49,14 @@ export const toolKeys = {
   desk: 'Shift+D',
   caption: 'Shift+T',
 } as const
-export type Tool = keyof typeof toolKeys
+export type EditorTool = keyof typeof toolKeys
 
 /** These tools share one button of the toolbar. */
-export const objectTools: readonly Tool[] = ['pillar', 'desk', 'caption']
+export const objectTools: readonly EditorTool[] = ['pillar', 'desk', 'caption']
 
 /** A tool above the plan: it points at `at`, and has been dragged there if it has a `from`. */
 export interface Placing {
-  tool: Tool
+  tool: EditorTool
   at: Point
   from?: Point
   /** The keyboard put it there, so the map has to bring it into sight. */
@@ -100,14 +100,14 @@ export const letteringOf = ({ skipsIAndO }: ToolOptions) => ({ without: skipsIAn
 export interface Sketch {
   rows: readonly (readonly Point[])[]
   outline: readonly Point[]
-  draw(): Edited
+  draw(): PlanEditResult
 }
 
 export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions): Sketch {
   const { tool, at, from } = placing
   const { name } = editorText.tools[tool]
   const dragged = from && boxAround([from, at])
-  const shape = (width: number, height: number, draw: (points: [number, number][]) => Edited): Sketch => {
+  const shape = (width: number, height: number, draw: (points: [number, number][]) => PlanEditResult): Sketch => {
     const half = { x: width / 2, y: height / 2 }
     const outline = pointsOf(cornersOf(dragged ?? boxAround([plus(at, half, -1), plus(at, half)])))
     return { rows: [], outline, draw: () => draw(outline.map(cornerAt)) }
@@ -151,7 +151,7 @@ export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions)
 }
 
 /** As many rows and seats as fit into `box`. */
-function rowsIn(box: Box, { curve }: ToolOptions): Seating {
+function rowsIn(box: BoundingBox, { curve }: ToolOptions): NewSeatLayout {
   const { width, height } = sizeOf(box)
   const rows = Math.min(drawnAtMost.rows, Math.floor(height / usualStep.row) + 1)
   const seats = Math.min(drawnAtMost.seats, Math.floor(width / usualStep.seat) + 1)
@@ -166,9 +166,9 @@ function rowsIn(box: Box, { curve }: ToolOptions): Seating {
 /** New seats join the section that has a seat within this distance, in seat widths. Tables stand further apart. */
 const joinsWithin = { rows: 3, table: 6 }
 
-function seated(plan: HallPlan, seating: Seating, options: ToolOptions): Sketch {
+function seated(plan: HallPlan, seating: NewSeatLayout, options: ToolOptions): Sketch {
   const { rows, table } = seating
-  function draw(): Edited {
+  function draw(): PlanEditResult {
     const rim = rows.flatMap((row, n) =>
       n === 0 || n === rows.length - 1 ? row : row.slice(0, 1).concat(row.slice(-1)),
     )
@@ -191,7 +191,7 @@ function seated(plan: HallPlan, seating: Seating, options: ToolOptions): Sketch 
 const withTables = ({ sections }: HallPlan, near: PlanSection | undefined) =>
   [...sections, near].findLast(section => section?.rows.some(row => row.isTable))
 
-function usualName(plan: HallPlan, { table }: Seating): string {
+function usualName(plan: HallPlan, { table }: NewSeatLayout): string {
   if (table) return editorText.usual.tables
   return plan.sections.length === 0 ? editorText.usual.firstSection : editorText.usual.section
 }
@@ -210,7 +210,7 @@ function aisle(plan: HallPlan, at: Point, from: Point | undefined): Sketch {
   return { rows: [], outline: line, draw: () => withAisle(plan, line) }
 }
 
-function straightened(from: Point, to: Point): Line {
+function straightened(from: Point, to: Point): LineSegment {
   const [across, down] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)]
   return [
     from,
@@ -218,7 +218,7 @@ function straightened(from: Point, to: Point): Line {
   ]
 }
 
-function lineAt(plan: HallPlan, at: Point): Line {
+function lineAt(plan: HallPlan, at: Point): LineSegment {
   const near = seatNear(plan, [at], 1.5)
   return near && !near.row.isTable
     ? lineThrough(near, at)

@@ -5,7 +5,7 @@ import { counterText, cutShortText as text } from '../../../../ui/text'
 import { moneyBackText } from '../money-back'
 
 /** The message about a sale or step that was interrupted when the till stopped. */
-export interface Telling {
+export interface InterruptedSaleText {
   /** The order number or the ticket count, then the performances. */
   about: string[]
   /** Money that goes to the customer now. */
@@ -18,7 +18,7 @@ export interface Telling {
 export function tellingOf(
   { id, orderId, isDone, deal: saleSummary }: Pick<CutShort, 'id' | 'orderId' | 'isDone' | 'deal'>,
   timeZone: string,
-): Telling {
+): InterruptedSaleText {
   if (!saleSummary) return { about: [], giveBack: [], notes: [text.unknown] }
   const { number, tickets, eventNames, eventStarts } = saleSummary
   const events = eventNames.map((eventName, n) =>

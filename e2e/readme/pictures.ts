@@ -18,19 +18,28 @@ async function takeAll(page: Page): Promise<void> {
     await page.screenshot({ path: join(folder, `${name}.png`), animations: 'disabled' })
     process.stdout.write(`resources/readme/${name}.png\n`)
   }
-  await button('Sell tickets').waitFor()
-  await page.getByRole('main').locator('time').first().waitFor()
-  await take('cards')
-
   await button('Sell tickets').click()
   const counter = new CounterPage(page)
   await counter.openEvent('The Salt Road')
   for (const key of ['F1', 'F1', 'F2']) await page.locator(`button[aria-keyshortcuts="${key}"]`).click()
   await expect.poll(() => counter.seatsHeld(), patiently).toHaveLength(3)
-  await page.getByRole('switch', { name: 'Second cashier' }).click()
-  await page.getByText(/ sold \d tickets? for The Salt Road/).waitFor()
   await take('counter')
-  await counter.empty()
+
+  await page.keyboard.type('100')
+  await page.keyboard.press('Enter')
+  await counter.orderNumber()
+  await take('sale')
+
+  await counter.openEvent('Schubert After Dark')
+  await page.getByRole('switch', { name: 'Second cashier' }).click()
+  await page.getByText(/ sold \d tickets? for Schubert After Dark/).waitFor()
+  await take('seats')
+
+  await button('See revenue').click()
+  await page.getByRole('main').locator('canvas, svg[width]:not(.lucide)').first().waitFor()
+  // The charts animate outside CSS.
+  await page.waitForTimeout(3_000)
+  await take('revenue')
 
   await button('Check the cluster').click()
   await button('Stop the leader').click()
